@@ -40,7 +40,7 @@ const ahead = new Map(
   chosen.flatMap(({ name, ahead: script }) => (script ? [[name, beginAhead(script)] as const] : [])),
 );
 // Some tests start the built command.
-if (!chosen.some(({ name }) => name === 'ground')) await exec(['tsc', '--build'], 10);
+if (!chosen.some(({ runs }) => 'commands' in runs)) await exec(['tsc', '--build'], 10);
 for (const [at, suite] of chosen.entries()) {
   const missing = suite.needs.filter((need) => !need.isThere()).map(({ what, from }) => `${what} (from ${from})`);
   if (missing.length > 0) {
@@ -69,13 +69,14 @@ function renderSpan(some: readonly Suite[]): string {
 
 async function run({ runs, limitMinutes }: Suite): Promise<Count> {
   if ('project' in runs) return runVitest(runs, limitMinutes);
-  const results: number[] = [];
-  for (const command of runs.commands) {
-    const code = await exec(command, limitMinutes);
-    console.log(`${code === 0 ? 'ok    ' : 'FAILED'} ${command.join(' ')}`);
-    if (code !== 0) failures.push(command.join(' '));
-    results.push(code);
-  }
+  const results = await Promise.all(
+    runs.commands.map(async (command) => {
+      const code = await exec(command, limitMinutes);
+      console.log(`${code === 0 ? 'ok    ' : 'FAILED'} ${command.join(' ')}`);
+      if (code !== 0) failures.push(command.join(' '));
+      return code;
+    }),
+  );
   const failed = results.filter((code) => code !== 0).length;
   return { passed: results.length - failed, failed };
 }

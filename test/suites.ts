@@ -18,20 +18,27 @@ export interface Suite {
   /** What runs longer is ended and has failed: a suite that hangs must not cost the result of all others. */
   readonly limitMinutes: number;
   /**
-   * A project of vitest.config.ts, or some of its files, or commands of node_modules/.bin that each count as one check. `workers`: so
+   * A project of vitest.config.ts, or some of its files, or commands of node_modules/.bin that run side by side and each count as one check. `workers`: so
    * many files at a time, where none stands in another's way.
    */
   readonly runs:
     | { readonly project: string; readonly files?: readonly string[]; readonly workers?: number }
     | { readonly commands: readonly (readonly string[])[] };
-  /** `npm test` alone runs these; with `--all`, all but those that are a part of another. */
-  readonly when: 'always' | 'everyday' | 'all';
+  /** `everyday`: by `npm test` alone; `all`: with `--all`; `always`: by both; `named`: by neither, being a part of another. */
+  readonly when: 'always' | 'everyday' | 'all' | 'named';
   /** A script that does a part of its work beside the suites before it, whenever the processor has nothing else to do. */
   readonly ahead?: string;
 }
 
 /** In which all suites have to be through: whoever waits for them gives up after 90, and would be told nothing. */
 export const limitOfAllMinutes = 84;
+
+const groundChecks = [
+  ['biome', 'ci', '--colors=off', '.'],
+  ['tsc', '--build'],
+  ['knip'],
+  ['depcruise', '--config', '.dependency-cruiser.mjs', '.'],
+];
 
 /** Every suite, in the order in which they run: the quick ones first. */
 export const suites: readonly Suite[] = [
@@ -42,15 +49,16 @@ export const suites: readonly Suite[] = [
     takesSeconds: 30,
     limitMinutes: 10,
     needs: [],
-    runs: {
-      commands: [
-        ['biome', 'ci', '--colors=off', '.'],
-        ['tsc', '--build'],
-        ['oxlint'],
-        ['knip'],
-        ['depcruise', '--config', '.dependency-cruiser.mjs', '.'],
-      ],
-    },
+    runs: { commands: [['oxlint'], ...groundChecks] },
+  },
+  {
+    name: 'check',
+    proves: 'form, types, which way imports go, and the lint of the files that have changed',
+    when: 'named',
+    takesSeconds: 12,
+    limitMinutes: 10,
+    needs: [],
+    runs: { commands: [['node', 'test/lint-changed.ts'], ...groundChecks] },
   },
   {
     name: 'unit',
