@@ -1,6 +1,4 @@
-import { nodeReadiness } from '../../cluster/index.ts';
-import { defineFault } from '../../core/fault.ts';
-import { type Gate, pass, stop } from '../../core/plan/gate.ts';
+import type { Gate } from '../../core/plan/gate.ts';
 import { blocked, done, type Plan, todo } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
@@ -12,14 +10,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 import { proposeSteps } from '../../rack/run/propose-steps.ts';
 import { systemBefore } from '../upgrade/machine/replace-system.ts';
-
-const notFromOutside = defineFault<{ name: string; why: string }>('agent/no-boot-menu', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ name, why }) => `${name} is not booted from its menu: ${why}`,
-  state: () => 'Its power was not touched.',
-  remedy: ({ name }) => `Look at its console. Once it answers, run rackwright rollback ${name} without --boot-menu.`,
-});
+import { notFromOutside, silentGate } from './silent-gate.ts';
 
 /**
  * For a machine that has not come back from its upgrade: off, on, and its old system from the boot menu. `undefined` when it answers.
@@ -43,19 +34,7 @@ export async function proposeOldBoot(
   const { followConsole } = power ?? {};
   if (power === undefined || followConsole === undefined)
     throw notFromOutside({ name, why: 'the rack file names no management controller that shows its serial console' });
-  const silent: Gate = {
-    id: 'silent',
-    title: 'The machine answers neither here nor to Kubernetes',
-    isFinal: true,
-    async check(_found, signal) {
-      // Kubernetes may be away with this very machine.
-      const node = await rack.cluster
-        .kube((client) => client.get('v1', 'Node', name, undefined, signal))
-        .catch(() => undefined);
-      const lives = (node !== undefined && nodeReadiness(node).kind === 'ready') || (await answers(signal));
-      return lives ? stop(notFromOutside({ name, why: 'it answers by now, here or to Kubernetes' })) : pass;
-    },
-  };
+  const silent = silentGate(name, { kube: rack.cluster.kube, answers });
   const off = switchOff({ name, power, how: 'hard', after: [], clock, gates: [...gates, silent] });
   const plan: Plan = [
     off,
