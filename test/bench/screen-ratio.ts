@@ -7,7 +7,12 @@ const terminal = `data:text/javascript,Object.assign(process.stdout,{isTTY:true,
 export async function measureInstalls(machines: number): Promise<Record<'screen' | 'lines', number>> {
   const took = { screen: 0, lines: 0 };
   for (const face of ['screen', 'lines', 'lines', 'screen'] as const) {
-    const site = await startLargeSite({ machines, speed: 1, launch: [process.execPath, '--import', terminal] });
+    const site = await startLargeSite({
+      machines,
+      speed: 1,
+      catchesUp: true,
+      launch: [process.execPath, '--import', terminal],
+    });
     const begun = performance.now();
     const { exitCode, out } = await site.run(['up', 'rack.yaml', '--yes', ...(face === 'lines' ? ['--no-tui'] : [])], {
       isPlain: true,

@@ -17,8 +17,8 @@ const { startLargeSite } = await import('../sim/start-large-site.ts');
 const launch = [process.execPath, '--import', resolve('dist/test/attack/watch-process.js')];
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'os'];
 
-async function installed(size: number) {
-  const site = await startLargeSite({ machines: size, speed: 1, launch });
+async function installed(size: number, catchesUp = false) {
+  const site = await startLargeSite({ machines: size, speed: 1, catchesUp, launch });
   const { exitCode, events } = await site.up(['--yes', '--parallel', '200']);
   if (exitCode !== 0) throw new Error(`not installed: ${JSON.stringify(events.at(-1))}`);
   await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
@@ -55,7 +55,7 @@ async function measurePlan(): Promise<void> {
 }
 
 async function measureLoss(): Promise<void> {
-  const site = await installed(7);
+  const site = await installed(7, true);
   const workers = [4, 5, 6, 7].map((at) => `m-000${at}`);
   /** By step: when it was begun or done, in milliseconds of the rack. */
   const [started, done] = [new Map<string, number>(), new Map<string, number>()];

@@ -10,7 +10,10 @@ const number = 106;
 export function startLargeSite({
   machines,
   ...wish
-}: { readonly machines: number } & Pick<Parameters<typeof startSite>[0], 'speed' | 'launch'>): Promise<Site> {
+}: { readonly machines: number } & Pick<
+  Parameters<typeof startSite>[0],
+  'speed' | 'catchesUp' | 'launch'
+>): Promise<Site> {
   const { scenario, rackFile } = largeRack({
     machines,
     speed: wish.speed,

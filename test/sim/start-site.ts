@@ -100,6 +100,8 @@ export async function startSite(options: {
   readonly number: number;
   /** How many times as fast as ours its time goes, on a computer that keeps up. */
   readonly speed: number;
+  /** See `shareTime`. */
+  readonly catchesUp?: boolean;
   readonly change?: (scenario: RackScenario) => RackScenario;
   readonly changeFile?: (rackFile: string) => string;
   /** Machines have management controllers, and are off until somebody switches them on. */
@@ -138,7 +140,7 @@ export async function startSite(options: {
     lan: { ...lan, dhcpServer: inSubnet(number, lan.dhcpServer) },
     machines: machines.map((machine) => ({ ...machine, leasedAddress: inSubnet(number, machine.leasedAddress) })),
   });
-  const time = shareTime({ speed });
+  const time = shareTime(options);
   const rack = await startRack(scenario, time.clock).catch(async (reason: unknown) => {
     await time.close();
     throw reason;
