@@ -75,10 +75,11 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
       say(`Your answers are kept. This goes on: ${cli.typed}`);
       return 130;
     }
-    await files.writeAtomically(await newRackFile(path, world), renderStarter(starter), 0o644);
+    const text = renderStarter(starter);
+    await files.writeAtomically(await newRackFile(path, world), text, 0o644);
     await world.largeFiles.remove(`${file}.draft`);
     say(`${path} is written, and no machine was changed.`);
-    parseRackFile(path, renderStarter(starter));
+    parseRackFile(path, text);
     if ((await files.mode(join(dirname(file), 'flux-install.yaml'))) === undefined)
       say(
         'Put install.yaml of a release of Flux beside it, as flux-install.yaml: https://github.com/fluxcd/flux2/releases',
