@@ -27,6 +27,7 @@ export const skewGate = (
 ): Gate => ({
   id: 'version-skew',
   title: 'The parts of Kubernetes stay as close to each other as they have to',
+  holdsLater: true,
   async check(_found, signal) {
     // An API server that does not come up with its new image is to be given another one.
     const asked = controlPlanes.filter(({ name }) => what.part !== 'kube-apiserver' || name !== what.on);

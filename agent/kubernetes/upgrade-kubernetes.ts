@@ -1,5 +1,5 @@
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
-import { blocked, done, type Plan, type Step } from '../../core/plan/step.ts';
+import { blocked, done, type Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
@@ -67,7 +67,7 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
       const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
       return {
-        view: await viewGates(rack, plan.map(withoutSkew), view),
+        view: await viewGates(rack, plan, view),
         ensureReady: async () => {
           const { versions = { apiServers: [], kubelets: [] } } = seen;
           if (left.length > 0)
@@ -88,12 +88,6 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       };
     },
   });
-
-/** Later parts would be too new for what runs now, and are not when their turn comes: `ensureSkew` judges the whole way. */
-const withoutSkew = ({ gates = [], ...step }: Step): Step => ({
-  ...step,
-  gates: gates.filter(({ id }) => id !== 'version-skew'),
-});
 
 /** The control plane goes as a whole: of single machines only kubelets are brought. */
 const partsAsked = (images: PartImages, { isWhole }: { readonly isWhole: boolean }): PartImages =>

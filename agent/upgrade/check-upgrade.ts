@@ -1,8 +1,7 @@
-import { faultFrom } from '../../core/fault.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import { emptyRack, observe } from '../../core/machines/rack.ts';
-import { askGates, wait } from '../../core/plan/gate.ts';
-import { type Answered, type GateResult, gather } from '../../core/plan/survey-gates.ts';
+import { askGates } from '../../core/plan/gate.ts';
+import { type Answered, type GateResult, gather, notAsked } from '../../core/plan/survey-gates.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
@@ -69,8 +68,6 @@ export async function checkUpgrade(
   }
 }
 
-const answers = { id: 'answers', title: 'The machine says what it runs', isFinal: true } as const;
-
 async function askOne(
   entry: MachineSpec,
   { site, find, talos }: { site: GoingDownSite; find: FindMachine; talos: ReturnType<typeof clusterAccess>['talos'] },
@@ -83,7 +80,7 @@ async function askOne(
     const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
     found = { observation, entries, isWritten: false };
   } catch (thrown) {
-    return [{ gate: answers, machine, answer: wait(faultFrom(thrown).message) }];
+    return [notAsked(machine, thrown)];
   }
   const { kube } = site.cluster;
   const gates = [

@@ -27,6 +27,8 @@ export interface Gate<Found = unknown> {
   readonly title: string;
   /** No operator goes on against it, whatever the reason: data or the cluster itself would be at stake. */
   readonly isFinal?: true;
+  /** Earlier steps of the same plan make it hold: what it answers before them says nothing, and is not shown. */
+  readonly holdsLater?: true;
   /** `found` is what the check of the step has just found. A fault that is thrown counts as an answer, too: see `askGates`. */
   readonly check: (found: Found, signal: AbortSignal) => Promise<GateAnswer>;
 }

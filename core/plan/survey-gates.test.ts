@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { minutes } from '../values/millis.ts';
 import { pass, wait } from './gate.ts';
-import { done, todo } from './step.ts';
+import { overrideGates } from './override-gates.ts';
+import { done, type Plan, todo } from './step.ts';
 import { gather, surveyGates } from './survey-gates.ts';
 
 it('says what all machines have in common once, the worst first', () => {
@@ -33,4 +34,24 @@ it('asks all gates of the steps that are to do, and none of a step that is done 
     { gate: 'wait', machines: ['open'], says: 'b is away' },
     { gate: 'pass', machines: ['open'] },
   ]);
+});
+
+const away = { id: 'neighbours', title: '', check: async () => wait('b is away') };
+const step = { id: 'a', title: '', after: [], timeout: minutes(1), gates: [away], check: async () => todo('') };
+const survey = (plan: Plan) =>
+  surveyGates(plan, { pastOf: () => ({ uncertain: false, confirmed: false }) }, new AbortController().signal);
+
+it('does not take a machine that cannot be read for one whose gates pass', async () => {
+  const [result] = await survey([{ ...step, check: () => Promise.reject(new Error('no route')) }]);
+  expect(result).toMatchObject({ gate: 'answers', status: 'wait', machines: ['a'] });
+  expect(result?.says).toContain('no route');
+});
+
+it('says what a gate that is overridden has against the step', async () => {
+  const plan = overrideGates([step], new Map([['neighbours', 'b is sold']]));
+  expect(await survey(plan)).toMatchObject([{ status: 'pass', says: 'b is away' }]);
+});
+
+it('leaves out a gate that earlier steps make hold', async () => {
+  expect(await survey([{ ...step, gates: [{ ...away, holdsLater: true }] }])).toEqual([]);
 });

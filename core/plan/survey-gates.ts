@@ -1,5 +1,6 @@
+import { faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
-import { askGates, type Gate, type GateAnswer } from './gate.ts';
+import { askGates, type Gate, type GateAnswer, wait } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
 /** One gate as it answers now, for all machines of which it says the same: a stable shape, which `-o json` prints. */
@@ -8,7 +9,7 @@ export interface GateResult {
   readonly title: string;
   readonly status: 'stop' | 'wait' | 'pass';
   readonly machines: readonly string[];
-  /** What was observed; absent when it passes. */
+  /** What was observed; of one that passes only when it is overridden. */
   readonly says?: string;
   /** What to do about it. */
   readonly hint?: string;
@@ -22,20 +23,29 @@ export interface Answered {
   readonly answer: GateAnswer;
 }
 
+/** Stands in for the gates of a machine that could not be read, so that its silence is not taken for their consent. */
+export const notAsked = (machine: string, thrown: unknown): Answered => ({
+  gate: { id: 'answers', title: 'The machine says what it runs', isFinal: true },
+  machine,
+  answer: wait(faultFrom(thrown).message),
+});
+
 /**
  * What the gates of a plan answer now, all of them and not only up to the first that objects. It changes nothing, and stops nothing: what
- * counts is their answer right before the effect. Steps that are done, begun or cannot be asked have no answers.
+ * counts is their answer right before the effect. Steps that are done, begun or wait for something have no answers.
  */
 export async function surveyGates(
   plan: Plan,
   journal: Pick<Journal, 'pastOf'>,
   signal: AbortSignal,
 ): Promise<readonly GateResult[]> {
-  const ask = async ({ id, machine = id, check, gates = [] }: Step): Promise<readonly Answered[]> => {
+  const ask = async ({ id, machine = id, check, gates: all = [] }: Step): Promise<readonly Answered[]> => {
+    const gates = all.filter(({ holdsLater }) => !holdsLater);
     const past = journal.pastOf(id);
     if (gates.length === 0 || past.uncertain) return [];
-    const verdict = await check(past, signal).catch(() => undefined);
-    if (verdict?.kind !== 'todo') return [];
+    const verdict = await check(past, signal).catch((thrown: unknown) => notAsked(machine, thrown));
+    if ('answer' in verdict) return [verdict];
+    if (verdict.kind !== 'todo') return [];
     return Promise.all(
       gates.map(async (gate) => ({ gate, machine, answer: await askGates([gate], verdict.found, signal) })),
     );
@@ -47,7 +57,8 @@ const worst = ['stop', 'wait', 'pass'] as const;
 
 const saidBy = (answer: GateAnswer) => {
   if (answer.kind === 'stop') return { says: answer.fault.message, hint: answer.fault.remedy };
-  return answer.kind === 'wait' ? { says: answer.reason } : {};
+  const says = answer.kind === 'wait' ? answer.reason : answer.overridden?.[0]?.says;
+  return says === undefined ? {} : { says };
 };
 
 /** One line for all machines of which a gate says the same, the worst first. */

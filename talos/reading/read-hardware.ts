@@ -21,7 +21,7 @@ export interface HardwareReading {
 }
 
 /** Faults that say something of the connection, not of the one thing that was asked for. */
-const ofTheConnection: ReadonlySet<string> = new Set([
+export const ofTheConnection: ReadonlySet<string> = new Set([
   'talos/unreachable',
   'talos/cancelled',
   'talos/stream-cut',

@@ -40,8 +40,9 @@ describe('renderPlan', () => {
     expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'wait', says: 'node-9 is away' }] })).toContain(
       '!! neighbours holds back cp-1: node-9 is away',
     );
-    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass' }] })).toContain(
-      'As things are now, none of them objects.',
+    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass' }] })).toContain('none objects.');
+    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass', says: 'node-9 is away' }] })).toContain(
+      '!! neighbours is overridden for cp-1: node-9 is away',
     );
   });
 

@@ -174,17 +174,18 @@ function gateLines(steps: readonly PlannedStep[]): string[] {
 }
 
 const mostNames = 5;
+const objections = { stop: 'STOPS', wait: 'holds back', pass: 'is overridden for' } as const;
 
 /** What the gates answer while the plan is made. */
 function answerLines({ gates = [] }: PlanView): string[] {
-  const open = gates.filter(({ status }) => status !== 'pass');
-  if (open.length === 0) return gates.length === 0 ? [] : ['As things are now, none of them objects.'];
+  const open = gates.filter(({ status, says }) => status !== 'pass' || says !== undefined);
+  if (open.length === 0) return gates.length === 0 ? [] : ['Of those that can be asked already, none objects.'];
   return [
     'As things are now, these object:',
     ...open.flatMap(({ gate, status, machines, says = '', hint }) => {
       const whom = machines.length > mostNames ? count(machines.length, 'machine') : machines.join(', ');
       return [
-        ...wrapped(`!! ${gate} ${status === 'stop' ? 'STOPS' : 'holds back'} ${whom}: ${says}`, '  '),
+        ...wrapped(`!! ${gate} ${objections[status]} ${whom}: ${says}`, '  '),
         ...(hint === undefined ? [] : wrapped(hint, '     ')),
       ];
     }),
