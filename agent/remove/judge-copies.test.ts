@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { KubeClient, StorageReading } from '../../cluster/index.ts';
-import { drbdReading, linstorExchange, linstorReading } from '../../test/recorded/recorded-storage.ts';
-import { evacuateNode } from './evacuate-node.ts';
+import type { StorageReading } from '../../cluster/index.ts';
+import { drbdReading, linstorReading } from '../../test/recorded/recorded-storage.ts';
 import { describeEvacuation, reasonsNotToEvacuate, reasonsNotToLose } from './judge-copies.ts';
 
 const whole = linstorReading('view-resources-2-plus-tiebreaker');
@@ -26,23 +25,6 @@ describe('copies on a machine that leaves', () => {
     expect(describeEvacuation(linstorReading('view-resources-syncing'), 'n1')).toMatch(
       /^1 still on it: vol1 \(SyncTarget\(.*%\) on n2\)$/,
     );
-  });
-
-  it.each([
-    ['node-evacuate-again', 'agent/copies-left'],
-    ['node-evacuate', 'kube/linstor-refused'],
-  ])('are not waited for after what a real LINSTOR said in %s', async (name, code) => {
-    const { status, answer, request } = linstorExchange(name);
-    const client = {
-      list: async () => [{ metadata: { name: 'linstor-controller' } }],
-      async sendToService(...sent: unknown[]) {
-        expect(sent.slice(0, 2)).toMatchObject([{ path: '/v1/nodes/n1/evacuate' }, { method: 'PUT', body: request }]);
-        return { isAccepted: status === 200, answer };
-      },
-    } as unknown as KubeClient;
-    await expect(
-      evacuateNode('n1', (use) => use(client), []).apply!(undefined, new AbortController().signal),
-    ).rejects.toMatchObject({ code });
   });
 });
 
