@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { demoScenario } from '../test/lab/demo-rack.ts';
+import { startLinstor } from '../test/lab/linstor/start-linstor.ts';
 import { renderDemoRackFile } from '../test/lab/render-demo-rack-file.ts';
 import { type SimRack, startRack } from '../test/lab/sim-rack.ts';
 import { shareTime } from '../test/lab/time/shared-time.ts';
@@ -77,8 +78,13 @@ async function switchOn(): Promise<SimRack> {
 }
 
 async function runUp(): Promise<number> {
-  await writeRackFile('v1.13.9');
-  return run(['up', 'rack.yaml', ...(isSeated ? [] : ['--yes', '--confirm', 'demo']), ...isTold]);
+  await writeRackFile('v1.13.9', ['node-1', 'node-3']);
+  const installed = await run(['up', 'rack.yaml', ...(isSeated ? [] : ['--yes', '--confirm', 'demo']), ...isTold]);
+  if (installed !== 0) return installed;
+  await startLinstor(await readFile(join(folder, 'demo.kubeconfig'), 'utf8'));
+  if (!values.json)
+    console.log('\nA simulated LINSTOR runs now. Two empty disks become pools, and a volume is tried.\n');
+  return run(['storage', 'apply', 'rack.yaml', ...(isSeated ? [] : ['--yes']), ...isTold]);
 }
 
 async function runUpgrade(): Promise<number> {
@@ -93,10 +99,10 @@ async function runUpgrade(): Promise<number> {
   return run(['upgrade', 'rack.yaml', ...(isSeated ? [] : ['--yes']), ...isTold]);
 }
 
-async function writeRackFile(talosVersion: string): Promise<void> {
+async function writeRackFile(talosVersion: string, pooled: readonly string[] = []): Promise<void> {
   await writeFile(join(folder, 'talos.efi'), Buffer.alloc(4_000_000, 'a stand-in for a Talos UKI '));
   const fluxManifestPath = resolve(here, '../../test/lab/flux-install.yaml');
-  const text = renderDemoRackFile({ ukiPath: 'talos.efi', fluxManifestPath, ports, talosVersion });
+  const text = renderDemoRackFile({ ukiPath: 'talos.efi', fluxManifestPath, ports, talosVersion, pooled });
   await writeFile(join(folder, 'rack.yaml'), time === undefined ? text : resizeRackFile(text, upgraded));
 }
 

@@ -1,5 +1,7 @@
 export type { Component } from './catalog/component.ts';
 export { selectComponents } from './catalog/select-components.ts';
+export { storageNeeds } from './catalog/storage/storage-needs.ts';
+export { storageProblems } from './catalog/storage/storage-problems.ts';
 export { type Layer, layersWithoutVolumes, platformLayers } from './delivery/layers.ts';
 export type { Order } from './delivery/order-files.ts';
 export { type Artifact, platformArtifacts } from './delivery/platform-artifacts.ts';
@@ -30,10 +32,13 @@ export {
   readiness,
 } from './kube/readiness.ts';
 export { type PodEnd, runPod } from './kube/run-pod.ts';
-export { findLinstor } from './linstor/find-linstor.ts';
+export { findLinstor, tellLinstor } from './linstor/find-linstor.ts';
 export { findVolumeClass, type VolumeClass } from './linstor/find-volume-class.ts';
-export { createThinPool, type NodeDisks, readNodeDisks } from './linstor/node-disks.ts';
+export { type LinstorOrder, linstorOrders, providers } from './linstor/linstor-orders.ts';
+export { type NodeDisks, readNodeDisks } from './linstor/node-disks.ts';
+export { readPaths } from './linstor/read-paths.ts';
 export { readStorage } from './linstor/read-storage.ts';
+export { readWishedCopies, type WishedCopies } from './linstor/read-wished-copies.ts';
 export type { Replica, StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
 export { listServices, type OfferedService } from './services/list-services.ts';
 export { orderService } from './services/order-service.ts';

@@ -4,14 +4,18 @@ import { defineFault } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
+import { type EndsAnswer, endsAnswer } from '../node/links/drbd-ends.ts';
 import {
   type DiskName,
   type DisksAnswer,
   disksAnswer,
+  type Link,
+  type NodePool,
   type Order,
   type PoolAnswer,
-  type PoolName,
   poolAnswer,
+  type SurveyAnswer,
+  surveyAnswer,
 } from '../node/order.ts';
 import { agentPod } from './agent-pod.ts';
 import { type NodeReport, nodeReport } from './node-report.ts';
@@ -31,9 +35,15 @@ export interface NodeAgent {
     signal?: AbortSignal,
   ): Promise<DisksAnswer>;
   /** How the disks of a pool differ from these. Writes nothing. */
-  compare(node: string, pool: PoolName, disks: readonly DiskName[], signal?: AbortSignal): Promise<PoolAnswer>;
+  compare(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<PoolAnswer>;
   /** Makes the pool lie on exactly these disks: copying a large one takes hours. */
-  arrange(node: string, pool: PoolName, disks: readonly DiskName[], signal?: AbortSignal): Promise<PoolAnswer>;
+  arrange(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<PoolAnswer>;
+  /** Whether the pool is there, or could be made. Writes nothing. */
+  survey(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<SurveyAnswer>;
+  make(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<SurveyAnswer>;
+  /** What DRBD says there. */
+  listen(node: string, signal?: AbortSignal): Promise<EndsAnswer>;
+  link(node: string, link: Link, signal?: AbortSignal): Promise<EndsAnswer>;
   examine(node: string, signal?: AbortSignal): Promise<NodeReport>;
 }
 
@@ -57,6 +67,8 @@ export function nodeAgent(
   kube: UseKube,
   clock: Pick<Clock, 'sleep' | 'monotonic'>,
 ): NodeAgent {
+  // Two orders for one node would take each other's pod for one that was left behind.
+  const lastOrders = new Map<string, Promise<unknown>>();
   const give = async <Answer extends z.ZodType>(
     node: string,
     order: Order,
@@ -64,7 +76,10 @@ export function nodeAgent(
     signal: AbortSignal | undefined,
   ): Promise<z.infer<Answer>> => {
     if (image === undefined) throw noNodeAgent({ rack });
-    const { printed } = await kube((client) => runPod(client, agentPod(node, image, order), clock, signal));
+    const run = () => kube((client) => runPod(client, agentPod(node, image, order), clock, signal));
+    const running = lastOrders.get(node)?.then(run, run) ?? run();
+    lastOrders.set(node, running);
+    const { printed } = await running;
     const answer = form.safeParse(lastObject(printed));
     if (answer.success) return answer.data;
     throw agentFailed({ node, why: failure.safeParse(lastObject(printed)).data?.failed ?? printed.trim().slice(-300) });
@@ -75,6 +90,10 @@ export function nodeAgent(
       give(node, { do: 'empty', disks: [...disks], approved: [...approved] }, disksAnswer, signal),
     compare: (node, pool, disks, signal) => give(node, { do: 'compare', pool, disks: [...disks] }, poolAnswer, signal),
     arrange: (node, pool, disks, signal) => give(node, { do: 'arrange', pool, disks: [...disks] }, poolAnswer, signal),
+    survey: (node, pool, disks, signal) => give(node, { do: 'survey', pool, disks: [...disks] }, surveyAnswer, signal),
+    make: (node, pool, disks, signal) => give(node, { do: 'make', pool, disks: [...disks] }, surveyAnswer, signal),
+    listen: (node, signal) => give(node, { do: 'listen' }, endsAnswer, signal),
+    link: (node, link, signal) => give(node, { do: 'link', link }, endsAnswer, signal),
     examine: (node, signal) => give(node, { do: 'examine' }, nodeReport, signal),
   };
 }

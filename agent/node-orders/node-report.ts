@@ -12,6 +12,7 @@ export const nodeReport = z.object({
       troubles: z.array(z.string()),
     }),
   ),
+  groups: z.array(z.object({ what: z.string(), troubles: z.array(z.string()) })),
   /** Errors since the machine was started. */
   memory: z.object({ corrected: z.number(), uncorrected: z.number() }).optional(),
 });

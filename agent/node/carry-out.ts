@@ -1,16 +1,27 @@
 import { emptyDisks, lookAtDisks } from './emptying/empty-disks.ts';
 import { examineNode, type NodeHealth } from './health/examine-node.ts';
+import type { EndsAnswer } from './links/drbd-ends.ts';
+import { listenToDrbd, mendLink } from './links/mend-link.ts';
 import type { NodeWorld } from './node-world.ts';
-import { type DisksAnswer, type Order, order, type PoolAnswer } from './order.ts';
-import { arrangePool, comparePool } from './pools/arrange-pool.ts';
+import { type DisksAnswer, type Order, order, type PoolAnswer, type SurveyAnswer } from './order.ts';
+import { arrangePool } from './pools/arrange-pool.ts';
+import { comparePool } from './pools/compare-pool.ts';
+import { makePool, surveyPool } from './pools/make-pool.ts';
 
 /** Does what one order asks for, and nothing else. Fault `node/unread`; throws for what is no order. */
-export async function carryOut(world: NodeWorld, text: string): Promise<DisksAnswer | PoolAnswer | NodeHealth> {
+export async function carryOut(
+  world: NodeWorld,
+  text: string,
+): Promise<DisksAnswer | PoolAnswer | SurveyAnswer | EndsAnswer | NodeHealth> {
   const asked: Order = order.parse(JSON.parse(text));
   if (asked.do === 'examine') return examineNode(world);
   if (asked.do === 'empty') return emptyDisks(world, asked.disks, asked.approved);
   if (asked.do === 'compare') return comparePool(world, asked.pool, asked.disks);
   if (asked.do === 'arrange') return arrangePool(world, asked.pool, asked.disks);
+  if (asked.do === 'survey') return surveyPool(world, asked.pool, asked.disks);
+  if (asked.do === 'make') return makePool(world, asked.pool, asked.disks);
+  if (asked.do === 'listen') return listenToDrbd(world);
+  if (asked.do === 'link') return mendLink(world, asked.link);
   const { disks, obstacles } = await lookAtDisks(world, asked.disks);
   return { disks, obstacles };
 }

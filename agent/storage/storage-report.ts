@@ -11,6 +11,9 @@ export interface StorageLine {
   /** Of a pool. */
   readonly freeBytes?: number;
   readonly totalBytes?: number;
+  /** From two looks: how fast a pool or a copy is being filled, and when it is full at that pace. */
+  readonly bytesPerSecond?: number;
+  readonly secondsLeft?: number;
   /** What this node says of each other one that has a part of the volume, and what they say of it. */
   readonly sees?: Readonly<Record<string, string>>;
   readonly seenAs?: Readonly<Record<string, string>>;
@@ -65,16 +68,27 @@ function wordOf({ connections, volumes }: Replica, { node }: Replica): string {
   return [...new Set(volumes.map(({ replication }) => replication[node] ?? 'unknown'))].join(', ');
 }
 
-function poolLine({ name, node, kind, freeBytes, totalBytes, problems }: StoragePool): StorageLine {
-  const isKnown = freeBytes !== undefined && totalBytes !== undefined && totalBytes > 0;
-  const isScarce = isKnown && freeBytes < totalBytes * scarce;
+function poolLine(pool: StoragePool): StorageLine {
+  const { name, node, kind, freeBytes, totalBytes = 0 } = pool;
   return {
     ...{ kind: 'pool', name, node, state: kind },
-    ...(isKnown ? { freeBytes, totalBytes } : {}),
-    troubles: [
-      ...problems,
-      ...(isKnown ? [] : [`${node} does not say how much is left`]),
-      ...(isScarce ? ['less than a tenth of it is left'] : []),
-    ],
+    ...(freeBytes !== undefined && totalBytes > 0 && { freeBytes, totalBytes }),
+    troubles: poolTroubles(pool),
   };
+}
+
+/** Why a pool needs care; none when all is well. */
+export function poolTroubles({
+  node,
+  freeBytes,
+  totalBytes = 0,
+  metadataPercent = 0,
+  problems,
+}: StoragePool): readonly string[] {
+  if (freeBytes === undefined || totalBytes === 0) return [...problems, `${node} does not say how much is left`];
+  return [
+    ...problems,
+    ...(freeBytes < totalBytes * scarce ? ['less than a tenth of it is left'] : []),
+    ...(metadataPercent > 100 * (1 - scarce) ? ['less than a tenth of its metadata is left'] : []),
+  ];
 }

@@ -19,6 +19,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   certs: ['certs', 'certs --warn-days 60 -o json'],
   'storage apply': ['storage apply --dry-run', 'storage apply lab.yaml --machine worker-1'],
   'storage wipe': ['storage wipe --dry-run', 'storage wipe lab.yaml --machine worker-1'],
+  'storage repair': ['storage repair --dry-run', 'storage repair lab.yaml --give-up worker-1/data'],
   'storage disks': ['storage disks', 'storage disks lab.yaml --machine worker-1 -o json'],
   'storage status': ['storage status', 'storage status lab.yaml -o json'],
   'doctor boot': ['doctor boot', 'sudo rackwright doctor boot --interface eth1'],

@@ -17,6 +17,8 @@ import { kubeStateMetrics } from './kube-state-metrics/kube-state-metrics.ts';
 import { kubevirt } from './kubevirt/kubevirt.ts';
 import { kubevirtCdi } from './kubevirt-cdi/kubevirt-cdi.ts';
 import { linstor } from './linstor/linstor.ts';
+import { localLvm } from './local-lvm/local-lvm.ts';
+import { localZfs } from './local-zfs/local-zfs.ts';
 import { loki } from './loki/loki.ts';
 import { mariadbOperator } from './mariadb-operator/mariadb-operator.ts';
 import { metallb } from './metallb/metallb.ts';
@@ -47,6 +49,8 @@ export const catalog: readonly Component[] = [
   snapshotController,
   linstor,
   storage,
+  localLvm,
+  localZfs,
   metallb,
   multus,
   ingressNginx,

@@ -1,4 +1,14 @@
-import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { usualPool } from '../../core/rack-spec/keys/storage.ts';
+import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+
+/** The pools of one name. */
+export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
+  readonly isLocal: boolean;
+  /** How many machines have one, and the names of those that are known yet. */
+  readonly nodes: number;
+  readonly machines: readonly string[];
+}
 
 /** What the values of a component may depend on. Equal facts give equal objects. */
 export interface PlatformFacts {
@@ -9,8 +19,11 @@ export interface PlatformFacts {
   readonly controlPlanes: readonly string[];
   /** How many machines run workloads. */
   readonly nodes: number;
-  /** How many machines can hold copies of volumes: those with disks for data, or all of them where the rack file names none. */
+  /** How many machines can hold copies of volumes: those with the usual pool, or all of them where the rack file names none. */
   readonly storageNodes: number;
+  readonly pools: readonly PoolFacts[];
+  /** How many copies a replicated volume is to have, where there are machines for them. */
+  readonly copies: number;
   /** Ranges for Services of type LoadBalancer. */
   readonly serviceAddresses: readonly string[];
   /** Whether a component is in the platform, too. */
@@ -26,7 +39,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
   const { cluster, platform, machines, classes = {} } = spec;
   const ids = new Set(components.map(({ id }) => id));
   const runs = (role: string | undefined) => role === 'worker' || cluster.scheduleOnControlPlanes;
-  type Kind = Pick<MachineSpec, 'storage'> & { readonly role?: string | undefined };
+  type Kind = PoolOwner & { readonly role?: string | undefined };
   const count = (fits: (kind: Kind) => boolean) => {
     const named = machines.filter(fits).length;
     const toChoose = Object.entries(classes).map(([name, { count: wanted = 0, ...kind }]) =>
@@ -35,6 +48,17 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     return toChoose.reduce((sum, more) => sum + more, named);
   };
   const nodes = count(({ role }) => runs(role));
+  const withPool = (name: string) => (owner: PoolOwner) => poolsOf(owner).some((pool) => pool.name === name);
+  const kinds = new Map(
+    [...machines, ...Object.values(classes)].flatMap(poolsOf).map(({ name, kind }) => [name, kind]),
+  );
+  const pools = [...kinds].map(([name, kind]) => ({
+    name,
+    kind,
+    isLocal: spec.storage?.driver === 'local',
+    nodes: count(withPool(name)),
+    machines: machines.filter(withPool(name)).map((one) => one.name),
+  }));
   return {
     dnsDomain: cluster.dnsDomain,
     podSubnet: cluster.podSubnet,
@@ -42,7 +66,9 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     controlPlanes: machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
     nodes,
     // LINSTOR has a satellite on control planes, too, whatever else runs there.
-    storageNodes: count(({ storage = [] }) => storage.length > 0) || nodes,
+    storageNodes: count(withPool(usualPool)) || nodes,
+    pools: pools.filter((pool) => pool.nodes > 0),
+    copies: spec.storage?.replicas ?? 3,
     serviceAddresses: platform?.serviceAddresses ?? [],
     has: (component) => ids.has(component),
     replicas: (wished) => Math.max(1, Math.min(wished, nodes)),

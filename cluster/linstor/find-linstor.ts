@@ -2,16 +2,17 @@ import { z } from 'zod';
 import { defineFault } from '../../core/fault.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
+import type { LinstorOrder } from './linstor-orders.ts';
 
 /** The REST API of LINSTOR's controller, asked through the Kubernetes API. */
 export interface Linstor {
   /** Fault `kube/linstor-unreadable` for an answer of another form. */
   ask<Schema extends z.ZodType>(path: string, schema: Schema): Promise<z.infer<Schema>>;
   /**
-   * Has something made, which takes a minute on slow machines. Fault `kube/linstor-refused`. That it resolves proves nothing: read what
+   * Has something changed, which takes a minute on slow machines. Fault `kube/linstor-refused`. That it resolves proves nothing: read what
    * is there now.
    */
-  create(path: string, body: object): Promise<void>;
+  send(order: LinstorOrder): Promise<void>;
   /** Has the copies of a node made anew on others. Gives its warnings: a volume that has nowhere to go is one, in an answer 200. */
   evacuate(node: string): Promise<readonly string[]>;
   /** It forgets a node with all its copies, at once and also the last ones. It refuses only while the node is ONLINE. */
@@ -35,7 +36,7 @@ const refused = defineFault<{ path: string; why: string }>('kube/linstor-refused
   kind: 'operator',
   exitCode: 3,
   title: ({ path, why }) => `LINSTOR refused ${path}: ${why}`,
-  state: () => 'It forces nothing: what was on the disks is still there. What it had made before it stopped is, too.',
+  state: () => 'What it had done before it stopped stays done: rackwright storage status shows what is there.',
   remedy: () => 'See linstor error-reports list, mend what it says, and run the same command again.',
 });
 
@@ -61,7 +62,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
     const [issue] = answer.error.issues;
     throw unreadable({ path, why: `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'another form'}` });
   };
-  const order = async (method: 'POST' | 'PUT' | 'DELETE', path: string, body?: object) => {
+  const order = async (method: LinstorOrder['method'], path: string, body?: object) => {
     const request = { method, body, deadline: creating };
     const { isAccepted, answer } = await kube.sendToService({ ...controller, namespace, path }, request, signal);
     const said = read(path, calls, answer);
@@ -72,14 +73,19 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
   };
   return {
     ask: async (path, schema) => read(path, schema, await kube.askService({ ...controller, namespace, path }, signal)),
-    create: async (path, body) => {
-      await order('POST', path, body);
+    send: async ({ method, path, body }) => {
+      await order(method, path, body);
     },
     evacuate: (node) => order('PUT', `/v1/nodes/${node}/evacuate`, { target: [], do_not_target: [] }),
     declareLost: async (node) => {
       await order('DELETE', `/v1/nodes/${node}/lost`);
     },
   };
+}
+
+/** Sends one order, where there is a LINSTOR. Faults as of `Linstor.send`. */
+export async function tellLinstor(kube: KubeClient, order: LinstorOrder, signal?: AbortSignal): Promise<void> {
+  await (await findLinstor(kube, signal))?.send(order);
 }
 
 /** The two highest bits of 64 tell errors (10…, negative) from warnings (below those), information and success. */

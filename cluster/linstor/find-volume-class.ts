@@ -1,9 +1,11 @@
+import { usualPool } from '../../core/rack-spec/keys/storage.ts';
+import { forPool } from '../../core/rack-spec/pools-of.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { dig, digList, digText } from '../kube/kube-object.ts';
 
 const driver = 'linstor.csi.linbit.com';
 
-/** How a volume of LINSTOR is asked for. */
+/** How a volume is asked for. */
 export interface VolumeClass {
   /** Of the StorageClass. */
   readonly name: string;
@@ -11,18 +13,26 @@ export interface VolumeClass {
   readonly copies: number;
   /** Nodes without a copy reach its volumes, too. */
   readonly isSeenEverywhere: boolean;
-  /** Of LINSTOR itself: each node with a pool runs it, so that nothing is fetched to try a volume. */
+  /** Of its driver: each node with a pool runs it, so that nothing is fetched to try a volume. */
   readonly image: string;
 }
 
-/** The class that workloads use: `replicated`, or else the first one of LINSTOR. `undefined` when there is none yet. */
-export async function findVolumeClass(kube: KubeClient, signal?: AbortSignal): Promise<VolumeClass | undefined> {
+/** The class by which workloads use a pool: `replicated`, or else the first one of LINSTOR. `undefined` when there is none yet. */
+export async function findVolumeClass(
+  kube: KubeClient,
+  pool: string,
+  signal?: AbortSignal,
+): Promise<VolumeClass | undefined> {
   const [classes, deployments] = await Promise.all([
     kube.list('storage.k8s.io/v1', 'StorageClass', undefined, signal),
     kube.list('apps/v1', 'Deployment', undefined, signal),
   ]);
-  const ours = classes.filter((one) => digText(one, 'provisioner') === driver);
-  const chosen = ours.find(({ metadata }) => metadata.name === 'replicated') ?? ours[0];
+  const ours = classes.filter(
+    (one) =>
+      digText(one, 'provisioner') === driver &&
+      (digText(one, 'parameters', `${driver}/storagePool`) ?? usualPool) === pool,
+  );
+  const chosen = ours.find(({ metadata }) => metadata.name === forPool('replicated', pool)) ?? ours[0];
   const controller = deployments.find(({ metadata }) => metadata.name === 'linstor-controller');
   const [container] = digList(controller, 'spec', 'template', 'spec', 'containers');
   const image = digText(container, 'image');

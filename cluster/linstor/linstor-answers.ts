@@ -11,6 +11,7 @@ export const poolsAnswer = z.array(
     storage_pool_name: z.string(),
     node_name: z.string(),
     provider_kind: z.string(),
+    props: z.record(z.string(), z.string()).default({}),
     /** KiB. */
     free_capacity: z.number().optional(),
     total_capacity: z.number().optional(),
@@ -20,7 +21,12 @@ export const poolsAnswer = z.array(
 
 const drbd = z.object({
   drbd_volumes: z
-    .array(z.object({ drbd_volume_definition: z.object({ minor_number: z.number().optional() }).optional() }))
+    .array(
+      z.object({
+        drbd_volume_definition: z.object({ minor_number: z.number().optional() }).optional(),
+        usable_size_kib: z.number().optional(),
+      }),
+    )
     .default([]),
   connections: z.record(z.string(), z.object({ connected: z.boolean(), message: z.string().optional() })).default({}),
 });
@@ -45,6 +51,8 @@ export const resourcesAnswer = z.array(
       .array(
         z.object({
           volume_number: z.number(),
+          storage_pool_name: z.string().optional(),
+          allocated_size_kib: z.number().optional(),
           state: z
             .object({
               disk_state: z.string().optional(),

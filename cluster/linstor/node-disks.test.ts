@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { RecordedLinstor } from '../../test/fakes/recorded-linstor.ts';
-import { createThinPool, readNodeDisks } from './node-disks.ts';
+import { tellLinstor } from './find-linstor.ts';
+import { linstorOrders } from './linstor-orders.ts';
+import { readNodeDisks } from './node-disks.ts';
 
-const pool = { node: 'n1', name: 'data', paths: ['/dev/vdb'] };
+const pool = linstorOrders.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/vdb']);
 
-describe('createThinPool', () => {
+describe('LINSTOR', () => {
   it('makes a pool that LINSTOR shows from then on, as it did for the request that was recorded', async () => {
     const { client } = new RecordedLinstor();
     expect(await readNodeDisks(client, 'n1')).toMatchObject({ free: [{ path: '/dev/vdb', sizeBytes: 2 ** 31 }] });
-    await createThinPool(client, pool);
+    await tellLinstor(client, pool);
     const after = await readNodeDisks(client, 'n1');
     expect(after?.free).toEqual([]);
     expect(after?.pools.find(({ node }) => node === 'n1')).toMatchObject({ name: 'data', problems: [] });
@@ -25,7 +27,7 @@ describe('createThinPool', () => {
     ['old-lvm', /volume group "oldvg" without -ff/],
     ['ext4', /WARNING: ext4 signature detected/],
   ] as const)('says in the words of LVM why LINSTOR makes none of a disk with %s', async (disk, words) => {
-    await expect(createThinPool(new RecordedLinstor(disk).client, pool)).rejects.toMatchObject({
+    await expect(tellLinstor(new RecordedLinstor(disk).client, pool)).rejects.toMatchObject({
       code: 'kube/linstor-refused',
       message: expect.stringMatching(words) as string,
     });

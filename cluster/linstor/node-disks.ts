@@ -13,7 +13,7 @@ export interface FreeDisk {
 }
 
 export interface NodeDisks extends Pick<StorageReading, 'nodes' | 'pools'> {
-  /** Of the one node, and only while it is online and has no pool: otherwise it is not asked. */
+  /** Of the one node, and only while it is online: otherwise it is not asked. */
   readonly free: readonly FreeDisk[];
 }
 
@@ -33,8 +33,8 @@ export async function readNodeDisks(
     resources: [],
   });
   const isOnline = nodes.some(({ name, connection }) => name === node && connection === 'ONLINE');
-  if (!isOnline || pools.some((pool) => pool.node === node)) return { nodes, pools, free: [] };
-  const free = await linstor.ask(disksOf(node), freeAnswer);
+  if (!isOnline) return { nodes, pools, free: [] };
+  const free = await linstor.ask(`/v1/physical-storage/${node}`, freeAnswer);
   return {
     nodes,
     pools,
@@ -45,23 +45,3 @@ export async function readNodeDisks(
     })),
   };
 }
-
-/**
- * A thin pool of LVM over these disks, registered under its name. It asks no further: LINSTOR takes whatever `pvcreate` takes without
- * force. Faults as of `Linstor.create`.
- */
-export async function createThinPool(
-  kube: KubeClient,
-  { node, name, paths }: { readonly node: string; readonly name: string; readonly paths: readonly string[] },
-  signal?: AbortSignal,
-): Promise<void> {
-  const linstor = await findLinstor(kube, signal);
-  await linstor?.create(disksOf(node), {
-    provider_kind: 'LVM_THIN',
-    device_paths: paths,
-    pool_name: name,
-    with_storage_pool: { name, props: {} },
-  });
-}
-
-const disksOf = (node: string) => `/v1/physical-storage/${encodeURIComponent(node)}`;

@@ -13,6 +13,10 @@ export interface StoragePool {
   readonly name: string;
   readonly node: string;
   readonly kind: string;
+  /** The volume group or ZFS pool that it lies in. */
+  readonly group?: string | undefined;
+  /** Of a thin pool of LVM, which stops when either this or its data is full. */
+  readonly metadataPercent?: number | undefined;
   /** Absent when its node does not say. */
   readonly freeBytes?: number;
   readonly totalBytes?: number;
@@ -30,6 +34,8 @@ export interface Replica {
   readonly hasDrbd: boolean;
   /** Of its devices: 1000 of `/dev/drbd1000`. */
   readonly minors: readonly number[];
+  /** As its users see it. */
+  readonly sizeBytes?: number | undefined;
   /** `Connected`, or another word, by the name of the peer. */
   readonly connections: Readonly<Record<string, string>>;
   readonly volumes: readonly ReplicaVolume[];
@@ -37,6 +43,9 @@ export interface Replica {
 
 export interface ReplicaVolume {
   readonly number: number;
+  readonly pool?: string | undefined;
+  /** What it takes of that. */
+  readonly allocatedBytes?: number | undefined;
   readonly diskState?: string;
   /** `Established`, or another word, by the name of the peer. */
   readonly replication: Readonly<Record<string, string>>;
@@ -66,6 +75,8 @@ const poolOf = (pool: LinstorAnswers['pools'][number]): StoragePool => ({
   name: pool.storage_pool_name,
   node: pool.node_name,
   kind: pool.provider_kind,
+  group: pool.props['StorDriver/StorPoolName']?.split('/')[0],
+  metadataPercent: Number(pool.props['StorDriver/internal/lvmthin/thinPoolMetadataPercent']) || undefined,
   ...(pool.free_capacity === undefined ? {} : { freeBytes: pool.free_capacity * 1024 }),
   ...(pool.total_capacity === undefined ? {} : { totalBytes: pool.total_capacity * 1024 }),
   problems: pool.reports.map(({ message }) => message ?? 'LINSTOR has a report without words'),
@@ -81,16 +92,22 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAns
     isDiskless: flags.includes('DISKLESS'),
     hasDrbd: drbd !== undefined,
     minors: minors.filter((minor) => minor !== undefined),
+    sizeBytes: bytesOf(drbd?.drbd?.drbd_volumes[0]?.usable_size_kib),
     connections: mapWords(drbd?.drbd?.connections ?? {}, ({ connected, message = 'not connected' }) =>
       connected ? 'Connected' : message,
     ),
-    volumes: volumes.map(({ volume_number: number, state }) => ({
+    volumes: volumes.map(({ volume_number: number, state, storage_pool_name, allocated_size_kib }) => ({
       number,
+      pool: storage_pool_name,
+      allocatedBytes: bytesOf(allocated_size_kib),
       ...(state?.disk_state === undefined ? {} : { diskState: state.disk_state }),
       replication: mapWords(state?.replication_states ?? {}, ({ replication_state = 'unknown' }) => replication_state),
     })),
   };
 }
+
+/** LINSTOR says -1 of a size that it does not know. */
+const bytesOf = (kib = -1) => (kib < 0 ? undefined : kib * 1024);
 
 const layersOf = (layer: LayerAnswer): readonly LayerAnswer[] => [layer, ...(layer.children ?? []).flatMap(layersOf)];
 

@@ -3,6 +3,7 @@ import { checkBoot } from './checks/check-boot.ts';
 import { checkBootWay } from './checks/check-boot-way.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
 import { checkPower } from './checks/check-power.ts';
+import { checkPools, checkStorageSettings } from './checks/check-storage.ts';
 import { checkVersions } from './checks/check-versions.ts';
 import type { Refuse } from './checks/refuse.ts';
 import { rackShape } from './rack-spec.ts';
@@ -23,6 +24,8 @@ const checks = [
   checkNetworks,
   checkNodeSubnets,
   checkPower,
+  checkPools,
+  checkStorageSettings,
 ];
 
 /**

@@ -9,8 +9,10 @@ import { type FailureDomain, type MachineEntry, machineClass, machineEntry, type
 import type { MachineNetwork } from './keys/machine-network.ts';
 import { platformSettings } from './keys/platform.ts';
 import { registries } from './keys/registries.ts';
+import { storageSettings } from './keys/storage.ts';
 import { talosSettings } from './keys/talos-settings.ts';
 import { dnsLabel, imageReference, ipv4, subnet } from './keys/text-forms.ts';
+import type { PoolSpec } from './pools-of.ts';
 
 export { minorOf, supportedTalosMinors } from './supported-versions.ts';
 
@@ -87,9 +89,12 @@ export const rackShape = z.strictObject({
   platform: platformSettings
     .optional()
     .describe('The layers above Kubernetes; what the repository has anyway when left out.'),
+  storage: storageSettings
+    .optional()
+    .describe('Who makes volumes of the pools of the machines, and how they are copied.'),
   nodeAgent: imageReference
     .optional()
-    .describe('Image of the node agent in a registry of yours: `storage wipe` and `storage disks` run it on machines.'),
+    .describe('Image of the node agent in a registry of yours: the commands of `storage` run it on machines.'),
 });
 
 /** The rack file as it is written. */
@@ -110,7 +115,10 @@ export interface MachineSpec {
   readonly class?: string | undefined;
   /** It was chosen by the selector of its class, and is no entry of the rack file. */
   readonly isChosen?: true;
+  /** The disks of all its pools. */
   readonly storage?: readonly DiskWish[] | undefined;
+  /** Where the rack file names them; ask `poolsOf`. */
+  readonly pools?: readonly PoolSpec[] | undefined;
   readonly network?: MachineNetwork | undefined;
   readonly failureDomain?: FailureDomain | undefined;
   /** Height unit of its rack, counted from the floor. */

@@ -1,5 +1,6 @@
 import type { DiskWish } from './keys/disk-selector.ts';
 import type { ClassSpec, MachineEntry, Role } from './keys/machine-entry.ts';
+import { namesPools, poolsOf } from './pools-of.ts';
 import type { MachineSpec, RackFileSpec, RackSpec } from './rack-spec.ts';
 
 /** The rack file with what each class says put into its machines. For one that passed its checks. */
@@ -17,10 +18,12 @@ export const classOf = (
 /** An entry with what its class says where it says nothing itself. `network`, `failureDomain` and `boot` are joined key by key. */
 export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefined): MachineSpec {
   const { role, disk, storage, network, failureDomain, boot, ...own } = entry;
-  const resolvedStorage = storage ?? of?.storage;
+  const written = { storage: storage ?? of?.storage };
+  const pools = poolsOf(written);
   return {
     ...own,
-    ...settled(role ?? of?.role, disk ?? of?.disk, resolvedStorage),
+    ...settled(role ?? of?.role, disk ?? of?.disk, written.storage && pools.flatMap(({ disks }) => disks)),
+    ...(namesPools(written) && { pools }),
     ...joined('network', of?.network, network),
     ...joined('failureDomain', of?.failureDomain, failureDomain),
     ...joined('boot', of?.boot, boot),

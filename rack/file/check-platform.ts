@@ -1,4 +1,4 @@
-import { type Component, selectComponents } from '../../cluster/index.ts';
+import { type Component, selectComponents, storageNeeds, storageProblems } from '../../cluster/index.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
 interface Problem {
@@ -9,7 +9,7 @@ interface Problem {
 /** What `platform` says that cannot be: of itself, and together with the machines that are to carry it. */
 export function platformProblems(spec: RackSpec): readonly Problem[] {
   const { components, problems: own } = selectComponents(spec.platform, spec.cluster.cni);
-  const problems: Problem[] = [...own];
+  const problems: Problem[] = [...own, ...storageProblems(spec, components)];
   if (spec.flux.source === undefined) problems.push(...withoutSource(spec, components));
   const { schematic, installer } = spec.talos;
   // An id or an installer of one's own may have anything built in.
@@ -20,7 +20,13 @@ export function platformProblems(spec: RackSpec): readonly Problem[] {
       .filter((extension) => !built.includes(extension))
       .map((extension) => ({ path: ['talos', 'schematic'], message: lacks(extension, id) })),
   );
-  return [...problems, ...missing];
+  const forPools = storageNeeds(spec, components)
+    .flatMap(({ extensions = [] }) => extensions.filter((extension) => !built.includes(extension)))
+    .map((extension) => ({
+      path: ['talos', 'schematic'],
+      message: `lacks the extension ${extension}, which the pools need; allowed: it, under customization.systemExtensions.officialExtensions`,
+    }));
+  return [...problems, ...missing, ...forPools];
 }
 
 /** What `up` cannot install by itself: nothing at all, what is no chart, and what begins only once there are volumes. */

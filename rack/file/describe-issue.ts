@@ -25,9 +25,22 @@ export function describeIssue(issue: z.core.$ZodIssue): readonly Problem[] {
       ];
     case 'invalid_value':
       return [{ path: issue.path, message: `not known; allowed: ${issue.values.map(String).join(', ')}` }];
+    case 'invalid_union':
+      if (!issue.path.includes('storage')) return [{ path: issue.path, message: issue.message }];
+      return nearest(issue.errors).flatMap((one) => describeIssue({ ...one, path: [...issue.path, ...one.path] }));
     default:
       return [{ path: issue.path, message: issue.message }];
   }
+}
+
+/** Of the forms that a value may have, the findings of that which was most likely meant: it knows most of its keys. */
+function nearest(forms: readonly (readonly z.core.$ZodIssue[])[]): readonly z.core.$ZodIssue[] {
+  const strangeness = (issues: readonly z.core.$ZodIssue[]) => {
+    const own = issues.filter(({ path }) => path.length === 0);
+    if (own.some(({ code }) => code === 'invalid_type')) return Number.MAX_SAFE_INTEGER;
+    return own.flatMap((one) => (one.code === 'unrecognized_keys' ? one.keys : [])).length;
+  };
+  return forms.toSorted((one, other) => strangeness(one) - strangeness(other))[0] ?? [];
 }
 
 type JsonSchema = {

@@ -1,13 +1,14 @@
-import { selectComponents } from '../../cluster/index.ts';
+import { selectComponents, storageNeeds } from '../../cluster/index.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
 /**
- * The rack file with what its platform needs of each machine among its patches, such as kernel modules: in front of the
+ * The rack file with what its platform and its pools need of each machine among its patches, such as kernel modules: in front of the
  * operator's own, which win.
  */
 export function withPlatformPatches(spec: RackSpec): RackSpec {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);
-  const needed = components.flatMap(({ node }) => (node?.config === undefined ? [] : [{ inline: { ...node.config } }]));
+  const needs = [...components.map(({ node }) => node), ...storageNeeds(spec, components)];
+  const needed = needs.flatMap((node) => (node?.config === undefined ? [] : [{ inline: { ...node.config } }]));
   if (needed.length === 0) return spec;
   return { ...spec, patches: { ...spec.patches, all: [...needed, ...(spec.patches?.all ?? [])] } };
 }

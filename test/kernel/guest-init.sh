@@ -9,7 +9,7 @@ mount -t devtmpfs dev /dev
 mount -t tmpfs run /run
 mount -t tmpfs tmp /tmp
 depmod -a
-modprobe -a virtio_pci virtio_scsi sd_mod dm-thin-pool dm-mirror dm-crypt raid1
+modprobe -a virtio_pci virtio_scsi sd_mod dm-thin-pool dm-mirror dm-crypt raid1 dm-raid fuse
 # Otherwise the kernel would call drbdadm, which knows none of our resources.
 modprobe drbd usermode_helper=/bin/true
 ifconfig lo 127.0.0.1

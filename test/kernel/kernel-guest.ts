@@ -17,6 +17,18 @@ const modules = [
   ...['virtio', 'virtio_ring', 'virtio_pci', 'virtio_pci_modern_dev', 'virtio_pci_legacy_dev', 'virtio_scsi'],
   ...['scsi_common', 'scsi_mod', 'sd_mod', 'dm-mod', 'dm-bufio', 'dm-persistent-data', 'dm-bio-prison', 'dm-thin-pool'],
   ...['dm-log', 'dm-region-hash', 'dm-mirror'],
+  ...[
+    'dm-raid',
+    'raid456',
+    'raid6_pq',
+    'xor',
+    'async_tx',
+    'async_xor',
+    'async_pq',
+    'async_memcpy',
+    'async_raid6_recov',
+    'fuse',
+  ],
   ...['dm-crypt', 'md-mod', 'raid1', 'libcrc32c', 'lru_cache', 'drbd'],
 ];
 
@@ -99,7 +111,7 @@ export class KernelGuest {
 async function makeInitrd(folder: string): Promise<string> {
   const [root, guest] = [join(folder, 'root'), join(folder, 'guest')];
   await mkdir(root);
-  await makeRoot(root, ['kmod', 'cryptsetup-bin', 'fdisk']);
+  await makeRoot(root, ['kmod', 'cryptsetup-bin', 'fdisk', 'zfs-fuse']);
   const own = join(guest, 'usr', 'lib', 'guest');
   await mkdir(own, { recursive: true });
   await copyFile('/bin/busybox', join(own, 'busybox'));

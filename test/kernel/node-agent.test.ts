@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { NodeHealth } from '../../agent/node/health/examine-node.ts';
+import type { EndsAnswer } from '../../agent/node/links/drbd-ends.ts';
 import type { DisksAnswer } from '../../agent/node/order.ts';
 import { KernelGuest } from './kernel-guest.ts';
 
@@ -19,6 +20,7 @@ const serials = [
   'POOL1',
   'POOL2',
   'POOL3',
+  ...['M1', 'M2', 'M3', 'M4', 'MORE', 'Z1', 'Z2'],
 ];
 /** The kernel finds them in an order of its own. */
 const names = new Map<string, string>();
@@ -31,8 +33,12 @@ beforeAll(async () => {
   guest = await KernelGuest.start(serials, 'NVME1');
   const { disks } = (await guest.order({ do: 'examine' })) as Pick<NodeHealth, 'disks'>;
   for (const { serial = '', path } of disks) names.set(serial, path.replace('/dev/', ''));
+  // LINSTOR keeps others off by files of its own container: here that is the guest itself.
+  await guest.shell("sh -c 'sleep 3000; :' com.linbit.linstor.core.Satellite </dev/null >/dev/null 2>&1 &");
 }, 600_000);
 afterAll(() => guest.stop());
+
+const arranged = { taken: [], given: [], obstacles: [] };
 
 const ask = async (order: object) => (await guest.order(order)) as DisksAnswer;
 
@@ -92,7 +98,7 @@ describe('the node agent on a real kernel', () => {
         `drbdmeta --force ${minor} v08 ${disk} internal create-md`,
         `drbdsetup new-resource h${minor}`,
         `drbdsetup new-minor h${minor} ${minor} 0`,
-        `drbdsetup attach ${minor} ${disk} ${disk} internal --resync-rate=1M --c-plan-ahead=0`,
+        `drbdsetup attach ${minor} ${disk} ${disk} internal --resync-rate=250K --c-plan-ahead=0`,
         `drbdsetup connect h${minor} ipv4:127.0.0.1:700${minor} ipv4:127.0.0.1:700${3 - minor} --protocol=C`,
       ].join(' && ');
     });
@@ -110,12 +116,46 @@ describe('the node agent on a real kernel', () => {
     });
   });
 
+  it('starts a resync anew, and ends a split brain only at the cost of a copy that nobody uses', async () => {
+    const host = (name: string, minor: number) =>
+      `on ${name} { device minor ${minor}; disk ${diskOf(`DRBD${minor}`)}; meta-disk internal; address 127.0.0.1:700${minor}; }`;
+    const link = async (minor: number, how: string) => {
+      await guest.shell(
+        `hostname guest; echo 'global { usage-count no; } resource h${minor} { protocol C; ${host('guest', minor)} ${host('peer', 3 - minor)} }' > /etc/drbd.conf`,
+      );
+      return ((await guest.order({ do: 'link', link: { resource: `h${minor}`, peers: ['peer'], how } })) as EndsAnswer)
+        .obstacles;
+    };
+    const until = (words: string) => `until grep -q '${words}' /proc/drbd; do sleep 0.2; done`;
+    const whole = until('2: cs:Connected.*UpToDate/UpToDate');
+    expect(await link(2, 'restart')).toEqual([]);
+    await guest.shell(
+      `${until('cs:SyncTarget')} && drbdsetup disk-options 2 --resync-rate=200M --c-min-rate=0 && ${whole}`,
+    );
+
+    await guest.shell(
+      'drbdadm disconnect h2 && drbdsetup primary 2 && echo kept | dd of=/dev/drbd1 conv=fsync && echo lost | dd of=/dev/drbd2 conv=fsync',
+    );
+    expect(await link(2, 'discard')).toEqual(['it is Primary there: stop the pod that uses it']);
+    await guest.shell('drbdsetup secondary 2');
+    expect(await link(2, 'connect')).toEqual([]);
+    await guest.shell(`until dmesg | grep -q Split-Brain; do sleep 0.2; done; ${until('cs:StandAlone')}`);
+    const written = () => guest.shell(`dd if=${diskOf('DRBD2')} iflag=direct count=1 | head -c 4`);
+    expect(await written()).toBe('lost');
+    expect([await link(2, 'discard'), await link(1, 'connect')]).toEqual([[], []]);
+    await guest.shell(whole);
+    expect(await written()).toBe('kept');
+  });
+
   it('tells a thin pool that is full and a disk that has died from those that are well', async () => {
     await guest.shell(
       `vgcreate -y thin ${diskOf('THIN')} && lvcreate -y --errorwhenfull y -L 32M -V 64M -T thin/pool -n volume && ! dd if=/dev/zero of=/dev/thin/volume bs=1M oflag=direct`,
     );
     await guest.shell(`echo offline > /sys/block/${nameOf('DYING')}/device/state`);
     expect(await guest.order({ do: 'examine' })).toMatchObject({
+      groups: expect.arrayContaining([
+        { what: 'volume group thin', troubles: [expect.stringContaining('100% of its room')] },
+      ]) as unknown,
       thinPools: [{ name: 'pool', usedPercent: 100, health: 'out_of_data' }],
       disks: expect.arrayContaining([
         expect.objectContaining({ path: diskOf('DYING'), troubles: ['does not answer'] }),
@@ -126,19 +166,69 @@ describe('the node agent on a real kernel', () => {
   });
 
   it('moves a thin pool to other disks while somebody uses it', async () => {
-    // LINSTOR keeps others off by files of its own container: here that is the guest itself.
-    await guest.shell("sh -c 'sleep 3000; :' com.linbit.linstor.core.Satellite </dev/null >/dev/null 2>&1 &");
     await guest.shell(
       `vgcreate -y moved ${diskOf('POOL1')} && lvcreate -y -l 100%FREE -T moved/data && lvcreate -y -V 64M -T moved/data -n volume && mkfs.ext4 -q /dev/moved/volume && mount /dev/moved/volume /mnt && cp /init /mnt && sync`,
     );
-    const pool = { group: 'moved', volume: 'data' };
+    const pool = { kind: 'lvm-thin', group: 'moved', volume: 'data' };
     const sizeOf = () => guest.shell('lvs --noheadings --units m --nosuffix -o lv_size moved/data');
     const before = Number(await sizeOf());
-    const arranged = { taken: [], given: [], obstacles: [] };
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('POOL1', 'POOL2') })).toEqual(arranged);
     expect(Number(await sizeOf())).toBeGreaterThan(before * 1.8);
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('POOL2', 'POOL3') })).toEqual(arranged);
     expect((await ask({ do: 'look', disks: wanted('POOL1') })).disks[0]?.marks).toEqual([]);
     await guest.shell('echo 3 > /proc/sys/vm/drop_caches && cmp /init /mnt/init');
+  });
+
+  it('makes a thin pool that was full take writes again, by another disk', async () => {
+    const pool = { kind: 'lvm-thin', group: 'thin', volume: 'pool' };
+    expect(await guest.order({ do: 'arrange', pool, disks: wanted('THIN', 'MORE') })).toEqual(arranged);
+    await guest.shell('dd if=/dev/zero of=/dev/thin/volume bs=1M seek=60 count=4 oflag=direct');
+  });
+
+  it('makes a mirror that outlives a disk, moves the mended half, and outlives the other one', async () => {
+    const pool = { kind: 'lvm-thin', group: 'safe', volume: 'data', mirror: true };
+    const filled = "while dmsetup status --target raid | grep -qv ' AA '; do sleep 0.5; done";
+    const pull = (serial: string) => `echo 1 > /sys/block/${nameOf(serial)}/device/delete`;
+    expect(await guest.order({ do: 'make', pool, disks: wanted('M1', 'M2') })).toEqual({
+      state: 'fresh',
+      obstacles: [],
+    });
+    await guest.shell(
+      `lvcreate -y -V 16M -T safe/data -n volume && ${filled} && ${pull('M1')} && dd if=/init of=/dev/safe/volume conv=fsync`,
+    );
+    expect(await guest.order({ do: 'examine' })).toMatchObject({
+      groups: expect.arrayContaining([
+        { what: 'volume group safe', troubles: ['lacks a disk'] },
+        { what: 'mirror safe-data_tdata', troubles: ['has lost a half'] },
+      ]) as unknown,
+    });
+    expect(await guest.order({ do: 'arrange', pool, disks: wanted('M2', 'M3') })).toEqual(arranged);
+    await guest.shell(filled);
+    expect(await guest.order({ do: 'arrange', pool, disks: wanted('M2', 'M4') })).toEqual(arranged);
+    await guest.shell(
+      `${filled} && ${pull('M2')} && echo 3 > /proc/sys/vm/drop_caches && head -c $(wc -c < /init) /dev/safe/volume | cmp - /init`,
+    );
+  });
+
+  it('makes pools without LINSTOR, of LVM and of ZFS, and none of a disk that holds something', async () => {
+    const thin = { kind: 'lvm-thin', group: 'local_a', volume: 'local_a_thinpool', isLocal: true };
+    expect(await guest.order({ do: 'make', pool: thin, disks: wanted('NVME1') })).toEqual({
+      state: 'fresh',
+      obstacles: [],
+    });
+    // The only ZFS that Debian has for this kernel, where Talos has its own.
+    await guest.shell(
+      'mkdir -p /usr/local/sbin /var/lock /var/run && ln -s /usr/sbin/zpool /usr/local/sbin && zfs-fuse --no-kstat-mount </dev/null >/dev/null 2>&1; until zpool list; do sleep 0.5; done',
+    );
+    const pool = { kind: 'zfs', group: 'local_z', volume: 'none', mirror: true, isLocal: true };
+    expect(await guest.order({ do: 'make', pool, disks: wanted('Z1', 'Z2') })).toEqual({
+      state: 'used',
+      obstacles: [],
+    });
+    expect((await ask({ do: 'look', disks: wanted('Z1') })).disks[0]?.groups).toEqual(['local_z']);
+    expect(await guest.order({ do: 'make', pool: { ...thin, group: 'other' }, disks: wanted('Z1') })).toEqual({
+      state: 'absent',
+      obstacles: [`${diskOf('Z1')} is not empty`],
+    });
   });
 });

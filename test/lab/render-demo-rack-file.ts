@@ -12,6 +12,8 @@ export interface DemoRackFile {
   readonly kubernetesVersion?: string;
   /** `none` when left out: Flux brings the pod network. */
   readonly cni?: 'none' | 'flannel';
+  /** Names of the machines whose large disk is for data. */
+  readonly pooled?: readonly string[];
   readonly fluxUrl?: string;
   /** Machines have management controllers. */
   readonly bmc?: { readonly port: number; readonly certificate: string };
@@ -43,6 +45,7 @@ export function renderDemoRackFile(options: DemoRackFile): string {
       ...(index % 2 === 0 ? { uuid } : { mac }),
       address,
       disk: selector,
+      ...(options.pooled?.includes(name) && { storage: [{ transport: 'nvme', minSizeGB: 3000 }] }),
       ...(options.bmc === undefined ? {} : { bmc: { address: bmcAddressOf({ leasedAddress }), ...options.bmc } }),
     })),
     flux: {

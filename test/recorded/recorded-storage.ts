@@ -75,3 +75,11 @@ const replicaOf = (node: string, { name, devices, connections }: DrbdStatus): Re
     ),
   })),
 });
+
+/** What `drbdsetup events2` printed in such a situation, by node. */
+export function drbdEvents(number: string): ReadonlyMap<string, string> {
+  const lines = linesOf<{ name: string; nodes: Readonly<Record<string, readonly string[]>> }>('drbd-events.jsonl');
+  const found = lines.find(({ name }) => name.startsWith(`${number}-`));
+  if (found === undefined) throw new Error(`no events of ${number} were recorded`);
+  return new Map(Object.entries(found.nodes).map(([node, said]) => [node, said.join('\n')]));
+}

@@ -1,11 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { storageClasses } from '../../cluster/catalog/linstor/storage-classes.ts';
 import { connectKube, readStorage } from '../../cluster/index.ts';
 import { SimDisk } from '../lab/disk/sim-disk.ts';
+import { startLinstor } from '../lab/linstor/start-linstor.ts';
 import { expectExit } from './expect-exit.ts';
 import { resizeRackFile, resizeScenario } from './resize-rack.ts';
-import type { Site } from './start-site.ts';
 import { visitSite } from './visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 2 };
@@ -21,18 +20,6 @@ function withStorage(text: string, disks = storage): string {
   return stringify({ ...file, machines, nodeAgent: 'registry.lab/rackwright/node-agent:0.1.0' });
 }
 
-/** LINSTOR's controller answers from now on (test/lab/linstor). */
-async function startLinstor(site: Site): Promise<void> {
-  const kube = connectKube((await site.file('demo.kubeconfig')).text);
-  const metadata = { name: 'linstor-controller', namespace: 'default' };
-  await kube.apply({ apiVersion: 'v1', kind: 'Service', metadata, spec: { ports: [{ port: 3370 }] } });
-  const spec = { template: { spec: { containers: [{ name: 'linstor-controller', image: 'piraeus-server' }] } } };
-  await kube.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec });
-  const [replicated] = storageClasses({ storageNodes: Object.keys(storage).length });
-  if (replicated !== undefined) await kube.apply(replicated);
-  await kube.close();
-}
-
 it.concurrent('storage makes a pool of exactly the disks for data, once wherever it is killed, and wipes an old one only for its name', () =>
   visitSite(
     237,
@@ -44,7 +31,7 @@ it.concurrent('storage makes a pool of exactly the disks for data, once wherever
       expectExit(await site.up(), 0);
       const apply = ['storage', 'apply', 'rack.yaml'];
       expectExit(await site.run([...apply, '--yes']), 4, 'agent/no-linstor');
-      await startLinstor(site);
+      await startLinstor((await site.file('demo.kubeconfig')).text);
 
       const shown = await site.run([...apply, '--dry-run']);
       expectExit(shown, 2);
@@ -116,7 +103,7 @@ it.concurrent('node remove moves copies off first and once, refuses where they h
     },
     async (site) => {
       expectExit(await site.up(), 0);
-      await startLinstor(site);
+      await startLinstor((await site.file('demo.kubeconfig')).text);
       expectExit(await site.run(['storage', 'wipe', 'rack.yaml', '--yes', '--confirm', 'node-2']), 0);
       expectExit(await site.run(['storage', 'apply', 'rack.yaml', '--yes']), 0);
       const kube = connectKube((await site.file('demo.kubeconfig')).text);
@@ -131,6 +118,12 @@ it.concurrent('node remove moves copies off first and once, refuses where they h
         (await readStorage(kube))?.replicas.map(({ resource, node }) => `${resource} ${node}`);
       await vi.waitFor(async () => expect(await holders()).toEqual(['orders node-1', 'orders node-2']), {
         timeout: 60_000,
+      });
+
+      const giveUp = ['storage', 'repair', 'rack.yaml', '--yes', '--give-up', 'node-3/data'];
+      expectExit(await site.run(giveUp), 3, 'installer/not-approved');
+      expect((await site.run(['storage', 'repair', 'rack.yaml'])).events.at(-1)).toMatchObject({
+        outcome: 'No changes',
       });
 
       const remove = (name: string) => ['node', 'remove', name, 'rack.yaml', '--yes', '--confirm', name];

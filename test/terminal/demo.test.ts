@@ -11,6 +11,9 @@ it('the demo asks who sits there, stays on, and can be looked around in from a s
   await one.runs(`'${process.execPath}' '${resolve('dist/bin/demo.js')}' --keep`);
   await one.shows(/This destroys data on node-3\. Type its name/);
   await one.types('node-3');
+  await one.shows(/pool data[^]*y\/N/);
+  await one.types('y');
+  await one.shows(/node-1, node-3 have the pool data/);
   const said = await one.shows(/kubectl get nodes +the cluster itself/);
   const enter = /\. \/\S+\/enter/.exec(said)?.[0] ?? '';
 

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../core/values/millis.ts';
 import type { DiskName, HeldDisk } from '../order.ts';
 import { takenApart } from '../reading/block-device.ts';
+import { zpoolsOf } from '../reading/parse-signatures.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 import { type ReadDisk, volumesOn } from './judge-emptying.ts';
 
@@ -23,6 +24,7 @@ export function describeDisk(name: DiskName, reading: NodeReading, read: ReadDis
         signatures.map(({ type, label, on }) => `${type}${label === undefined ? '' : ` "${label}"`} on ${on}`),
       ),
     ],
+    groups: [...new Set([...groups.map(({ group }) => group), ...zpoolsOf(signatures)])],
     marks: [
       ...groups.map(({ groupId }) => `volume group ${groupId}`),
       ...signatures.map(({ type, on, offset, uuid = '' }) => `${type} ${uuid} at ${offset} of ${on}`),

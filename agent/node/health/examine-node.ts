@@ -3,6 +3,7 @@ import { seconds } from '../../../core/values/millis.ts';
 import type { NodeWorld } from '../node-world.ts';
 import type { LogicalVolume } from '../reading/parse-lvm.ts';
 import { readNode } from '../reading/read-node.ts';
+import { examineGroups, type GroupHealth } from './examine-groups.ts';
 import { type DiskHealth, parseSmart } from './parse-smart.ts';
 
 /** What Talos has no call for. */
@@ -12,12 +13,14 @@ export interface NodeHealth {
   readonly memory?: { readonly corrected: number; readonly uncorrected: number };
   /** Thin pools of LVM: what is full stops whoever writes. */
   readonly thinPools: readonly LogicalVolume[];
+  readonly groups: readonly GroupHealth[];
   readonly replicas: readonly Replica[];
 }
 
 /** How well the parts of a node are. Fault `node/unread`. */
 export async function examineNode(world: NodeWorld): Promise<NodeHealth> {
-  const { disks, logical, replicas } = await readNode(world);
+  const reading = await readNode(world);
+  const { disks, logical, replicas } = reading;
   const health: (DiskHealth & { wwid?: string })[] = [];
   for (const { path, wwid } of disks) {
     const { output } = await world.run('smartctl', ['--json', '--all', path], seconds(30));
@@ -28,6 +31,7 @@ export async function examineNode(world: NodeWorld): Promise<NodeHealth> {
     disks: health,
     ...(memory === undefined ? {} : { memory }),
     thinPools: logical.filter(({ metadataPercent }) => metadataPercent !== undefined),
+    groups: await examineGroups(world, reading),
     replicas,
   };
 }

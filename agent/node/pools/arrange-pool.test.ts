@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { SimDisk } from '../../../test/lab/disk/sim-disk.ts';
 import { nodePrograms } from '../../../test/lab/node/node-programs.ts';
 import type { NodeWorld } from '../node-world.ts';
-import { arrangePool, comparePool } from './arrange-pool.ts';
+import { arrangePool } from './arrange-pool.ts';
+import { comparePool } from './compare-pool.ts';
 
-const pool = { group: 'linstor_data', volume: 'data' };
+const pool = { kind: 'lvm-thin', group: 'linstor_data', volume: 'data' } as const;
 const named = (...serials: readonly string[]) => serials.map((serial) => ({ serial }));
 
 /** A node with these disks of 1 TB, `A` with the pool. `commands`: what was run where LINSTOR's satellite lives. */

@@ -1,69 +1,53 @@
 import { type Millis, minutes } from '../../../core/values/millis.ts';
-import { findDisks } from '../emptying/find-disks.ts';
+import { keepers } from '../keepers.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { DiskName, PoolAnswer, PoolName } from '../order.ts';
-import { readDisk, readNode } from '../reading/read-node.ts';
-import { type Arrangement, judgeArrangement, poolDiskOf } from './judge-arrangement.ts';
+import type { DiskName, NodePool, PoolAnswer } from '../order.ts';
+import { comparePool } from './compare-pool.ts';
+import { beside } from './pool-commands.ts';
 
 /** What a large disk takes to be copied while others use it, and more. */
 const moving: Millis = minutes(3 * 24 * 60);
 
-/** How the disks of a thin pool of LVM differ from those that it is to have. Writes nothing. Fault `node/unread`. */
-export const comparePool = async (world: NodeWorld, pool: PoolName, names: readonly DiskName[]): Promise<PoolAnswer> =>
-  answerOf(await compare(world, pool, names));
-
-async function compare(world: NodeWorld, pool: PoolName, names: readonly DiskName[]): Promise<Arrangement> {
-  const reading = await readNode(world);
-  const { found, problems } = findDisks(names, reading.disks);
-  const arrangement = judgeArrangement(
-    reading,
-    pool,
-    found.map(({ disk }) => disk),
-  );
-  const held: string[] = [];
-  for (const disk of arrangement.taken) {
-    const { signatures, busy } = await readDisk(world, disk);
-    if (signatures.length + busy.length + disk.users.length > 0) held.push(`${disk.path} is not empty`);
+/**
+ * Takes disks into a pool of LVM that is in use, mends its mirror, moves what lies on other disks to those that stay, and gives these back.
+ * What was begun and broken off goes on. Fault `node/unread`.
+ */
+export async function arrangePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
+  const before = await comparePool(world, pool, names);
+  if (before.obstacles.length > 0 || pool.kind === 'zfs') return before;
+  // LVM keeps others out by files, which the container of who makes the volumes has for itself: both have to use the same.
+  const { word, absent } = pool.isLocal ? keepers.openebs : keepers.linstor;
+  const keeper = await world.findProcess(word);
+  if (keeper === undefined) return { ...before, obstacles: [absent] };
+  for (const command of commandsFor(pool, before)) {
+    const [program, ...args] = beside(keeper, command);
+    const { exitCode, errors } = await world.run(program, args, moving);
+    if (exitCode === 0 || isNothingToDo(errors)) continue;
+    const after = await comparePool(world, pool, names);
+    return { ...after, obstacles: [`${command.join(' ')}: ${errors.trim() || 'was ended'}`, ...after.obstacles] };
   }
-  return { ...arrangement, obstacles: [...problems, ...arrangement.obstacles, ...held] };
+  return comparePool(world, pool, names);
 }
 
-/**
- * Takes disks into a thin pool that is in use, moves what lies on others to those that stay, and gives these back. What was begun and
- * broken off goes on. Fault `node/unread`.
- */
-export async function arrangePool(world: NodeWorld, pool: PoolName, names: readonly DiskName[]): Promise<PoolAnswer> {
-  const { taken, given, obstacles } = await compare(world, pool, names);
-  if (obstacles.length > 0) return answerOf({ taken, given, obstacles });
-  // LVM keeps others out by files, which the container of LINSTOR has for itself: both have to use the same.
-  const satellite = await world.findProcess('com.linbit.linstor.core.Satellite');
-  if (satellite === undefined) return answerOf({ taken, given, obstacles: ['no satellite of LINSTOR runs here'] });
-  const { group, volume } = pool;
-  const commands = [
+function commandsFor(
+  { kind, group, volume, mirror }: NodePool,
+  { taken, given, degraded }: PoolAnswer,
+): readonly (readonly string[])[] {
+  // A mirror finds no room on one larger disk.
+  const grows = kind === 'lvm-thin' && !mirror;
+  return [
     ...(taken.length === 0 ? [] : [['vgextend', group, ...taken.map(({ path }) => path)]]),
+    ...(degraded ?? []).map((part) => ['lvconvert', '--yes', '--repair', `${group}/${part}`]),
+    // Without force it refuses while anything still lies on the disk that is gone.
+    ...(degraded === undefined ? [] : [['vgreduce', '--removemissing', group]]),
     ...given.flatMap(({ path }) => [
       ['pvmove', path],
       ['vgreduce', group, path],
       ['pvremove', path],
     ]),
-    ['lvextend', '--extents', '+100%FREE', `${group}/${volume}`],
+    ...(grows ? [['lvextend', '--extents', '+100%FREE', `${group}/${volume}`]] : []),
   ];
-  for (const command of commands) {
-    const inSatellite = ['--target', String(satellite), '--mount', '--', ...command];
-    const { exitCode, errors } = await world.run('nsenter', inSatellite, moving);
-    if (exitCode === 0 || isNothingToDo(errors)) continue;
-    const after = await compare(world, pool, names);
-    const failure = `${command.join(' ')}: ${errors.trim() || 'was ended'}`;
-    return answerOf({ ...after, obstacles: [failure, ...after.obstacles] });
-  }
-  return answerOf(await compare(world, pool, names));
 }
 
 /** LVM calls it an error when a disk has nothing to move, or a volume has its size already. */
 const isNothingToDo = (errors: string) => /No data to move for|matches existing size|No size change/.test(errors);
-
-const answerOf = ({ taken, given, obstacles }: Arrangement): PoolAnswer => ({
-  taken: taken.map(poolDiskOf),
-  given: given.map(poolDiskOf),
-  obstacles,
-});

@@ -1,4 +1,4 @@
-import type { PoolDisk, PoolName } from '../order.ts';
+import type { NodePool, PoolDisk } from '../order.ts';
 import { type BlockDevice, takenApart } from '../reading/block-device.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 
@@ -6,13 +6,14 @@ import type { NodeReading } from '../reading/read-node.ts';
 export interface Arrangement {
   readonly taken: readonly BlockDevice[];
   readonly given: readonly BlockDevice[];
+  readonly hasLostDisk: boolean;
   readonly obstacles: readonly string[];
 }
 
 /** `wanted` are the disks that the group is to have; whether they are empty is not looked at. Pure. */
 export function judgeArrangement(
   { disks, physical }: Pick<NodeReading, 'disks' | 'physical'>,
-  { group }: PoolName,
+  { group, mirror }: NodePool,
   wanted: readonly BlockDevice[],
 ): Arrangement {
   const members = physical.filter((one) => one.group === group);
@@ -23,12 +24,14 @@ export function judgeArrangement(
   const given = disks.filter((disk) => isMember(disk) && !isWanted(disk));
   const sizeOf = (some: readonly BlockDevice[]) => some.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const isWhole = (disk: BlockDevice) => members.some(({ path }) => path === disk.path);
+  const hasLostDisk = members.some(({ isMissing }) => isMissing);
   return {
-    ...{ taken, given },
+    ...{ taken, given, hasLostDisk },
     obstacles: [
       ...(members.length === 0 ? [`there is no volume group ${group}`] : []),
       // What was on it is lost here, and LVM changes nothing in such a group.
-      ...(members.some(({ isMissing }) => isMissing) ? [`a disk of ${group} is gone`] : []),
+      ...(hasLostDisk && !mirror ? [`a disk of ${group} is gone`] : []),
+      ...(hasLostDisk && mirror && given.length > 0 ? [`${group} gives no disk back before its mirror is mended`] : []),
       ...given.filter((disk) => !isWhole(disk)).map(({ path }) => `${group} has only a part of ${path}`),
       // A thin pool fills its group, and cannot be made smaller. Where nothing is to be taken a move may be half done: then LVM judges.
       ...(taken.length > 0 && sizeOf(taken) < sizeOf(given)

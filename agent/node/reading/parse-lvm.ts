@@ -22,10 +22,10 @@ export interface LogicalVolume {
 }
 
 /** The device mapper's own things and DRBD's replicas hold volume groups of others: of virtual machines, say. */
-const config =
+export const lvmConfig =
   'devices { use_devicesfile=0 global_filter=["r|^/dev/drbd.*|","r|^/dev/zd.*|"] } backup { backup=0 archive=0 } activation { monitoring=0 }';
 
-const report = ['--reportformat', 'json', '--units', 'b', '--nosuffix', '--config', config, '--options'];
+const report = ['--reportformat', 'json', '--units', 'b', '--nosuffix', '--config', lvmConfig, '--options'];
 
 export const pvsArguments = ['--all', ...report, 'pv_name,vg_name,vg_uuid,pv_uuid,pv_missing'];
 export const lvsArguments = [...report, 'lv_name,vg_uuid,lv_size,data_percent,metadata_percent,lv_health_status'];

@@ -25,3 +25,7 @@ export function parseSignatures(output: string, on: string): readonly Signature[
     ...(label ? { label } : {}),
   }));
 }
+
+/** The pools of ZFS that a disk with these signatures is a part of. */
+export const zpoolsOf = (signatures: readonly Signature[]): readonly string[] =>
+  signatures.flatMap(({ type, label }) => (type === 'zfs_member' && label !== undefined ? [label] : []));

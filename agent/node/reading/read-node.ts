@@ -98,7 +98,8 @@ export async function readDisk(world: NodeWorld, disk: BlockDevice): Promise<Dis
   };
 }
 
-async function say(world: NodeWorld, program: string, args: readonly string[]): Promise<string> {
+/** What a program prints. Fault `node/unread` when it fails. */
+export async function say(world: NodeWorld, program: string, args: readonly string[]): Promise<string> {
   const { exitCode, output, errors } = await world.run(program, args, patience);
   if (exitCode !== 0) throw unread({ program, why: errors.trim().split('\n').at(-1) ?? '' });
   return output;

@@ -1,11 +1,9 @@
-import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { PoolDisk, PoolName } from '../../node/order.ts';
+import type { PoolDisk } from '../../node/order.ts';
 import type { NodeAgent } from '../../node-orders/node-agent.ts';
-import { type DataDisk, type DiskLook, dataDisks } from '../disks/data-disks.ts';
+import { type DataDisk, type DiskLook } from '../disks/data-disks.ts';
+import { poolDisks } from '../disks/pool-disks.ts';
 import { diskNameOf } from '../disks/read-held-disks.ts';
-
-/** As LINSTOR names what it makes for our pool `data`. */
-export const linstorPool: PoolName = { group: 'linstor_data', volume: 'data' };
+import { type MachinePool, nodePoolOf } from '../pools/machine-pool.ts';
 
 export type PoolChange =
   /** It may be known later. */
@@ -19,36 +17,42 @@ export interface KnownChange {
   readonly wanted: readonly DataDisk[];
   readonly taken: readonly DataDisk[];
   readonly given: readonly PoolDisk[];
+  readonly mendsMirror: boolean;
 }
+
+export const isSettled = ({ taken, given, mendsMirror }: KnownChange): boolean =>
+  taken.length + given.length === 0 && !mendsMirror;
 
 /** How the disks of a machine's pool differ from those that the rack file names. Changes nothing. Faults: those of `NodeAgent`. */
 export async function readPoolChange(
-  entry: MachineSpec,
+  of: MachinePool,
   look: DiskLook,
   agent: Pick<NodeAgent, 'compare'>,
   signal: AbortSignal,
 ): Promise<PoolChange> {
-  const known = dataDisks(entry, look);
+  const known = poolDisks(of.entry, of.pool, look);
   if (known.kind === 'unclear') return known;
   if (known.reasons.length > 0) return { kind: 'refused', reasons: known.reasons };
   const names = known.disks.map(({ id }) => diskNameOf(id));
-  const { taken, given, obstacles } = await agent.compare(entry.name, linstorPool, names, signal);
+  const { taken, given, degraded, obstacles } = await agent.compare(of.entry.name, nodePoolOf(of), names, signal);
   if (obstacles.length > 0) return { kind: 'refused', reasons: obstacles };
   const wanted = known.disks;
   return {
     kind: 'known',
     wanted,
     given,
+    mendsMirror: degraded !== undefined,
     taken: wanted.filter(({ disk }) => taken.some(({ path }) => path === disk.path)),
   };
 }
 
 /** In words: `takes /dev/sdc (serial A), gives back /dev/sdb (serial B)`. */
-export function renderChange({ taken, given }: Pick<KnownChange, 'taken' | 'given'>): string {
+export function renderChange({ taken, given, mendsMirror }: KnownChange): string {
   const takes = taken.map(({ disk, id }) => `${disk.path} (${id})`);
   const gives = given.map(({ path, serial, wwid = 'nameless' }) => `${path} (${serial ?? wwid})`);
   return [
     ...(takes.length === 0 ? [] : [`takes ${takes.join(', ')}`]),
+    ...(mendsMirror ? ['begins to fill the half that its mirror has lost'] : []),
     ...(gives.length === 0 ? [] : [`gives back ${gives.join(', ')}`]),
   ].join(', ');
 }

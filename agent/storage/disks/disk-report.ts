@@ -5,7 +5,7 @@ import type { NodeAgent } from '../../node-orders/node-agent.ts';
 /** A disk as it speaks of itself; or the memory of a machine, or a machine whose agent said nothing. */
 export interface DiskLine {
   readonly machine: string;
-  /** `/dev/sda`, `memory`, or `agent`. */
+  /** `/dev/sda`, `array md0`, `memory`, or `agent`. */
   readonly what: string;
   /** Talos does not tell that of SATA and SAS disks. */
   readonly serial?: string | undefined;
@@ -27,7 +27,7 @@ export async function readDiskReport(
 
 async function linesOf(machine: string, agent: Pick<NodeAgent, 'examine'>): Promise<readonly DiskLine[]> {
   try {
-    const { disks, memory } = await agent.examine(machine);
+    const { disks, groups, memory } = await agent.examine(machine);
     const { corrected = 0, uncorrected = 0 } = memory ?? {};
     const troubles = [
       ...(uncorrected > 0 ? [`has lost data ${uncorrected} times`] : []),
@@ -35,6 +35,7 @@ async function linesOf(machine: string, agent: Pick<NodeAgent, 'examine'>): Prom
     ];
     return [
       ...disks.map(({ path, ...disk }) => ({ machine, what: path, ...disk })),
+      ...groups.map((group) => ({ machine, ...group })),
       ...(troubles.length === 0 ? [] : [{ machine, what: 'memory', troubles }]),
     ];
   } catch (thrown) {

@@ -27,7 +27,7 @@ export interface StorageWipeOptions extends RackOptions {
 export const runStorageWipe = (options: StorageWipeOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, storageWipe);
 
-const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOptions): RackJob =>
+export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOptions): RackJob =>
   operate({
     async steps({ memory, options }) {
       if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
@@ -47,7 +47,7 @@ const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOptions): Rac
 
       for (const [name, disks] of found)
         if (disks.kind === 'pooled') {
-          const reason = `${name} is left as it is: LINSTOR has ${disks.pools.join(', ')} there.`;
+          const reason = `${name} is left as it is: its disks may be those of the pool ${disks.pools.join(', ')}.`;
           rack.options.emit({ type: 'plan.doubted', reason });
         }
       const planned = machines.flatMap((entry) => plannedWipe(entry, found.get(entry.name)));

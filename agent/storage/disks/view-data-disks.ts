@@ -21,7 +21,7 @@ export async function viewDataDisks(
   plan: Plan,
   { check, hint }: Pick<CheckResult, 'check'> & { readonly hint: string },
 ): Promise<PlanView> {
-  const spec = { ...options.rackFile.spec, machines: machines.map(({ entry }) => entry) };
+  const spec = { ...options.rackFile.spec, machines: [...new Set(machines.map(({ entry }) => entry))] };
   const held = machines.filter(({ reasons }) => reasons.length > 0);
   const checks = held.map(
     ({ entry, reasons }): CheckResult => ({
@@ -29,9 +29,12 @@ export async function viewDataDisks(
       hint,
     }),
   );
-  const blocked = new Map(held.map(({ entry }) => [entry.name, [check]]));
+  // One pool of a machine may be made although another one is not.
+  const isWritten = (machine: MachineSpec) =>
+    machines.some(({ entry, disks }) => entry === machine && disks.length > 0);
+  const blocked = new Map(held.filter(({ entry }) => !isWritten(entry)).map(({ entry }) => [entry.name, [check]]));
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks, blocked }, plan);
-  const disksOf = (name: string) => machines.find(({ entry }) => entry.name === name)?.disks ?? [];
+  const disksOf = (name: string) => machines.filter(({ entry }) => entry.name === name).flatMap(({ disks }) => disks);
   const withDisks = view.machines.map((machine) => {
     const disks = disksOf(machine.name).map(({ disk }) => viewDisk(disk));
     return disks.length === 0 ? machine : { ...machine, pool: disks };

@@ -29,7 +29,8 @@ export const wipeDisks = ({ entry, approved, look, agent }: WipeDisks): Step =>
       const { name } = entry;
       const now = await readHeldDisks(entry, await look(entry, signal), agent, signal);
       if (now.kind === 'unclear') return blocked(now.reason);
-      if (now.kind === 'pooled') throw disksInUse({ name, reasons: [`LINSTOR has ${now.pools.join(', ')} there`] });
+      if (now.kind === 'pooled')
+        throw disksInUse({ name, reasons: [`they may be those of the pool ${now.pools.join(', ')}`] });
       if (now.kind === 'refused') throw disksInUse({ name, reasons: now.reasons });
       if (now.disks.length === 0) return done;
       const shown = marksOf(approved);
@@ -57,10 +58,15 @@ const marksOf = (disks: readonly HeldDataDisk[]) => disks.flatMap(({ held }) => 
 /** A pool without volumes looks like an old volume group that nobody uses. */
 const noPool = (entry: MachineSpec, look: WipeDisks['look']): Gate<readonly HeldDataDisk[]> => ({
   id: 'no-pool',
-  title: 'LINSTOR has no pool on the machine',
+  title: 'LINSTOR has no pool on these disks',
   isFinal: true,
-  async check(_found, signal) {
+  async check(found, signal) {
+    const groups = found.flatMap(({ held }) => held.groups);
     const { linstor } = await look(entry, signal);
-    return linstor?.pools.some(({ node }) => node === entry.name) ? wait('LINSTOR has a pool there now') : pass;
+    return linstor?.pools.some(
+      ({ node, group }) => node === entry.name && (group === undefined || groups.includes(group)),
+    )
+      ? wait('LINSTOR has a pool there now')
+      : pass;
   },
 });

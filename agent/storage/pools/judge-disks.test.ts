@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
+import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { judgeDisks } from './judge-disks.ts';
@@ -14,7 +15,7 @@ it('calls a disk taken at once, but not while LINSTOR may still make the pool of
   const told: string[] = [];
   const stepOf = (wasAsked: boolean) =>
     judgeDisks({
-      ...{ entry, clock, wasAsked, timeout: minutes(5) },
+      ...{ entry, pool: barePool(entry.storage), isLocal: false, clock, wasAsked, timeout: minutes(5) },
       look: async () => ({
         ...{ talos: { ...running, addresses }, linstor: { nodes, pools: [], free: [] } },
         ...{ nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() },

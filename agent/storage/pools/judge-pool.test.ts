@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeDisks } from '../../../cluster/index.ts';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import type { Disk, TalosObservation } from '../../../core/machines/machine.ts';
+import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { judgePool, type PoolLook } from './judge-pool.ts';
 
@@ -25,7 +26,11 @@ const judge = (
   }: Partial<TalosObservation & Pick<MachineSpec, 'storage'> & Pick<PoolLook, 'nodeAddresses'>> = {},
 ) =>
   judgePool(
-    { name: 'n1', role: 'worker', address: '10.0.0.1', disk: { serial: 'S-a' }, storage },
+    {
+      entry: { name: 'n1', role: 'worker', address: '10.0.0.1', disk: { serial: 'S-a' }, storage },
+      pool: barePool(storage),
+      isLocal: false,
+    },
     {
       talos: {
         ...{ ...inMaintenance, mode: 'configured', address: '', links: [], systemDisk: 'a', disks },

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createThinPool, readNodeDisks } from '../../../cluster/index.ts';
+import { linstorOrders, readNodeDisks, tellLinstor } from '../../../cluster/index.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import type { Disk } from '../../../core/machines/machine.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
+import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
@@ -27,6 +28,8 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
     const [pause, stop] = [new AbortController().signal, new AbortController().signal];
     const step = makePool({
       entry,
+      pool: barePool(entry.storage),
+      isLocal: false,
       approved: [{ disk: vdb, id: approved as DiskId }],
       clock,
       async look(_entry, signal) {
@@ -46,8 +49,9 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
         } as const;
         return { talos, linstor: said, nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() };
       },
-      async create(node, paths, signal) {
-        await createThinPool(linstor.client, { node, name: 'data', paths }, signal);
+      async create({ pool }, disks, signal) {
+        const paths = disks.map(({ disk }) => disk.path);
+        await tellLinstor(linstor.client, linstorOrders.makePool('n1', pool, paths), signal);
         await machine.onCreate();
       },
     });

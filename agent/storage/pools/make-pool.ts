@@ -1,39 +1,39 @@
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
-import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { diskChanged } from '../../../installer/steps/installer-faults.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
-import { judgePool, type PoolLook, poolName } from './judge-pool.ts';
+import { judgePool, type PoolLook } from './judge-pool.ts';
+import { type MachinePool, stepIdOf } from './machine-pool.ts';
 import { disksNotFree } from './pool-faults.ts';
 import { atWork, stillAtWork } from './still-at-work.ts';
 
-export interface MakePool {
-  readonly entry: MachineSpec;
+export interface MakePool extends MachinePool {
   /** The disks that the operator was shown; none for a machine that was held back. */
   readonly approved: readonly DataDisk[];
   /** Reads machine and LINSTOR now. */
-  readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<PoolLook>;
-  readonly create: (node: string, paths: readonly string[], signal: AbortSignal) => Promise<void>;
+  readonly look: (wanted: MachinePool, signal: AbortSignal) => Promise<PoolLook>;
+  readonly create: (wanted: MachinePool, disks: readonly DataDisk[], signal: AbortSignal) => Promise<void>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
-export const poolStepId = (name: string): string => `pool/${name}`;
-
-/** A machine has its pool for volumes. Made of the disks that were shown, while both Talos and LINSTOR call them empty. */
-export function makePool({ entry, approved, look, create, clock }: MakePool): Step {
-  const { name } = entry;
+/** A machine has its pool for volumes. Made of the disks that were shown, while both Talos and who makes it call them empty. */
+export function makePool({ approved, look, create, clock, ...wanted }: MakePool): Step {
+  const {
+    entry: { name },
+    pool,
+  } = wanted;
   let isAtWork = stillAtWork(clock);
   return defineStep<readonly DataDisk[]>({
-    id: poolStepId(name),
-    title: `${name} has the pool ${poolName} for volumes`,
+    id: stepIdOf('pool', wanted),
+    title: `${name} has the pool ${pool.name} for volumes (${pool.kind}${pool.mirror ? ', mirrored' : ''})`,
     machine: name,
     after: [],
     timeout: minutes(20),
     turn: { of: 'pool', limit: 10 },
     async check({ uncertain }, signal) {
-      const verdict = judgePool(entry, await look(entry, signal));
+      const verdict = judgePool(wanted, await look(wanted, signal));
       if (verdict.kind === 'made') return done;
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
       if (uncertain && isAtWork()) return blocked(atWork);
@@ -48,10 +48,9 @@ export function makePool({ entry, approved, look, create, clock }: MakePool): St
         memory: { disks: idsOf(disks) },
       });
     },
-    gates: [stillFree(entry, look)],
+    gates: [stillFree(wanted, look)],
     async apply(disks, signal) {
-      const paths = disks.map(({ disk }) => disk.path);
-      await create(name, paths, signal).finally(() => {
+      await create(wanted, disks, signal).finally(() => {
         isAtWork = stillAtWork(clock);
       });
     },
@@ -59,11 +58,13 @@ export function makePool({ entry, approved, look, create, clock }: MakePool): St
 }
 
 /** LINSTOR is told paths, which a boot may give to other disks. */
-const stillFree = (entry: MachineSpec, look: MakePool['look']): Gate<readonly DataDisk[]> => ({
+const stillFree = (wanted: MachinePool, look: MakePool['look']): Gate<readonly DataDisk[]> => ({
   id: 'disks-free',
-  title: 'Each disk is still the one that was shown, at the same path, and empty for Talos and LINSTOR',
+  title: 'Each disk is still the one that was shown, at the same path, and empty',
+  // LINSTOR forces ZFS onto whatever is there.
+  isFinal: true,
   async check(found, signal) {
-    const now = judgePool(entry, await look(entry, signal));
+    const now = judgePool(wanted, await look(wanted, signal));
     const isSame = now.kind === 'free' && placesOf(now.disks) === placesOf(found);
     return isSame ? pass : wait('its disks are not what they were a moment ago');
   },

@@ -1,53 +1,115 @@
-import { expect, it } from 'vitest';
-import { Journal } from '../../../core/journal/journal.ts';
-import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
-import { runPlan } from '../../../core/plan/run-plan.ts';
-import type { Plan } from '../../../core/plan/step.ts';
-import { parseMac } from '../../../core/values/mac-address.ts';
-import { seconds } from '../../../core/values/millis.ts';
-import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
-import { RecordedLinstor } from '../../../test/fakes/recorded-linstor.ts';
-import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { type StorageApplyOptions, storageApply } from './run-storage-apply.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { readPaths, readStorage } from '../../../cluster/index.ts';
+import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
+import { storageWipe } from '../disks/run-storage-wipe.ts';
+import { storageApply } from './run-storage-apply.ts';
 
-const mac = parseMac('52:54:00:00:00:01');
-const disk = { sizeBytes: 2n ** 31n, transport: 'virtio', rotational: true, readOnly: false, signatures: [] };
-const observation = {
-  ...{ ...inMaintenance, mode: 'configured', address: '10.0.0.1', systemDisk: 'vda' },
-  links: [{ name: 'eth0', mac, isUp: true, isPhysical: true }],
-  addresses: [{ link: 'eth0', cidr: '10.0.0.1/24' }],
-  disks: ['vda', 'vdb'].map((name) => ({ ...disk, name, path: `/dev/${name}`, serial: name })),
-};
-const entry = { name: 'n1', role: 'worker', mac, address: '10.0.0.1', disk: {}, storage: [{ serial: 'vdb' }] };
-const node = { status: { addresses: [{ type: 'InternalIP', address: '10.0.0.1' }] } };
+const [a, b] = [{ model: 'a' }, { model: 'b' }];
+const groupsOn = (rack: StorageRack) => rack.disksOf('n1').map(({ group, layout }) => group ?? layout.zpool);
+const told = (rack: StorageRack) => JSON.stringify(rack.events);
 
-async function work(linstor: RecordedLinstor) {
-  const clock = new VirtualClock();
-  const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
-  const signals = { pause: new AbortController().signal, stop: new AbortController().signal };
-  const spec = { name: 'lab', talos: {}, network: {}, machines: [entry] };
-  const client = { ...linstor.client, get: async () => node };
-  const emit = () => undefined;
-  const rack = {
-    ...{ journal, ports: { clock }, options: { rackFile: { spec }, emit, ...signals } },
-    memory: { installOf: () => ({ isBegun: true }) },
-    cluster: { kube: (use: (kube: typeof client) => unknown) => use(client) },
-    watch: { rack: () => ({ machines: new Map() }), look: async () => observation },
-    orders: { standing: () => ({ locked: new Map() }), now: async () => ({ locked: new Map() }) },
-    execute: (plan: Plan) => runPlan({ ...{ plan, journal, clock, emit, pollEvery: seconds(2) }, ...signals }),
-  } as unknown as OpenRack;
-  const approval = { yes: true, confirm: [], ask: async () => 'no' };
-  return storageApply({ only: [], approval, answerTimeout: seconds(60) } as unknown as StorageApplyOptions).work(rack);
-}
+describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) => {
+  const storage = { driver };
 
-it('makes the pool that is missing, has nothing to do then, and refuses before it asks when no disk is empty', async () => {
-  const linstor = new RecordedLinstor();
-  expect(await work(linstor)).toMatchObject({
-    kind: 'done',
-    what: expect.stringContaining('n1 has the pool') as string,
+  it.each([
+    ['lvm-thin', false],
+    ['lvm-thin', true],
+    ['lvm', false],
+    ['zfs', false],
+    ['zfs', true],
+  ])(
+    'makes a pool of %s (mirror: %s) beside another one, tries a volume in each, and has nothing to do then',
+    async (kind, mirror) => {
+      const rack = new StorageRack({ storage, pools: [a, { name: 'fast', kind, mirror, disks: b }] });
+      expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
+      expect(groupsOn(rack)).toEqual(['data', 'data', 'fast', 'fast'].map((name) => `${driver}_${name}`));
+      expect(rack.disksOf('n3').at(-1)?.layout.isMirror ?? false).toBe(mirror);
+      const done = rack.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
+      expect(done).toEqual(expect.arrayContaining(['volume/read', 'volume/read/fast']));
+      expect(told(rack)).not.toContain('plan.doubted');
+    },
+  );
+
+  it.each([
+    ['a disk fits two pools', [a, { name: 'fast', disks: { serial: 'a2' } }], 'a2 fits both data and fast'],
+    ['LVM could not mend a mirror', [{ mirror: true, disks: [a, b] }], 'exactly two disks, and has 4'],
+    [
+      'a mirror lacks a disk',
+      [{ kind: 'zfs', mirror: true, disks: [a, { serial: 'b1' }] }],
+      'needs pairs of disks, and has 3',
+    ],
+    [
+      'a mirror has unequal disks',
+      [{ mirror: true, disks: [{ serial: 'a1' }, { serial: 'c1' }] }],
+      'disks of one size',
+    ],
+    ['ZFS would be forced over data', [{ kind: 'zfs', disks: [a, { serial: 'd1' }] }], 'holds xfs'],
+  ])('writes no disk when %s', async (_what, pools, why) => {
+    const rack = new StorageRack({ storage, pools, nodes: 1 });
+    rack
+      .disksOf('n1')
+      .push(
+        emptyDisk('c1', 10n ** 13n),
+        Object.assign(emptyDisk('d1'), { signatures: [{ partition: 0, name: 'xfs' }] }),
+      );
+    expect(await rack.run(storageApply)).toContain(why);
+    expect(groupsOn(rack).join('')).toBe('');
   });
-  expect(await work(linstor)).toEqual({ kind: 'shown', steps: 0 });
-  expect(linstor.orders).toBe(1);
-  await expect(work(new RecordedLinstor('ext4'))).rejects.toMatchObject({ code: 'agent/disks-not-free' });
+
+  it.each([
+    [{ kind: 'lvm' }, /not (of the kind )?lvm/],
+    [{ mirror: true }, /made without a mirror/],
+  ])('does not call it well when the rack file says %o of a pool that is not so', async (other, why) => {
+    const rack = new StorageRack({ storage, pools: [a] });
+    await rack.run(storageApply);
+    rack.rewrite({ storage, pools: [{ disks: a, ...other }] });
+    expect(await rack.run(storageApply)).toMatch(why);
+  });
+
+  it.each(['lvm-thin', 'zfs'])(
+    'wipes old disks beside a pool of %s, and never its own, whatever fits them now',
+    async (kind) => {
+      const rack = new StorageRack({ storage, pools: [{ kind, disks: a }] });
+      await rack.run(storageApply);
+      rack.disksOf('n1')[2]?.joinGroup('old');
+      rack.rewrite({
+        storage,
+        pools: [
+          { kind, disks: { serial: 'b2' } },
+          { name: 'fast', disks: [a, { serial: 'b1' }] },
+        ],
+      });
+      expect(await rack.run(storageWipe, 'lab')).toBe('done');
+      expect(groupsOn(rack)).toEqual([`${driver}_data`, `${driver}_data`, undefined, undefined]);
+    },
+  );
+});
+
+describe('storage apply', () => {
+  it('tells LINSTOR of a mirror that an earlier run has made, unless that lies on other disks, too', async () => {
+    const rack = new StorageRack({ pools: [{ mirror: true, disks: a }], nodes: 1 });
+    vi.spyOn(rack.linstor.pools, 'adopt').mockReturnValueOnce({ status: 500, answer: [] });
+    expect(await rack.run(storageApply)).toContain('kube/linstor-refused');
+    rack.disksOf('n1')[2]?.joinGroup('linstor_data');
+    expect(await rack.run(storageApply)).toContain('that LINSTOR does not know');
+    rack.disksOf('n1')[2]?.erase();
+    expect(await rack.run(storageApply)).toBe('done');
+    expect((await readStorage(rack.client))?.pools).toMatchObject([{ group: 'linstor_data', totalBytes: 10 ** 12 }]);
+  });
+
+  it('joins machines over the network for replication, but none that share a volume already', async () => {
+    const rack = new StorageRack({ pools: [a], storage: { network: '10.40.0.0/24' } });
+    rack.linstor.volumes.make('orders', 'data', ['n1', 'n2']);
+    expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
+    const { addresses, areJoined } = await readPaths(rack.client);
+    expect(addresses.get('n2')).toBe('10.40.0.12');
+    expect([areJoined('n1', 'n2'), areJoined('n3', 'n1'), areJoined('n2', 'n3')]).toEqual([false, true, true]);
+    expect(told(rack)).toContain('are not moved to 10.40.0.0/24: n1 and n2');
+  });
+
+  it('makes no pool on machines that are not in that network', async () => {
+    const rack = new StorageRack({ pools: [a], storage: { network: '10.50.0.0/24' } });
+    expect(await rack.run(storageApply)).toContain('no address in 10.50.0.0/24');
+    expect(rack.linstor.pools.nodes()).toEqual([]);
+  });
 });

@@ -1,5 +1,4 @@
 import type { ExitCode } from '../../../core/fault.ts';
-import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
@@ -7,14 +6,17 @@ import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
+import { nodeAgent } from '../../node-orders/node-agent.ts';
 import { machinesToChange } from '../../upgrade/machines-to-change.ts';
 import { proposeChanges } from '../arranging/propose-changes.ts';
 import { noDataDisks } from '../disks/disk-faults.ts';
 import { type PlannedDisks, viewDataDisks } from '../disks/view-data-disks.ts';
+import { proposePaths } from '../paths/propose-paths.ts';
 import { proposeProof } from '../proof/propose-proof.ts';
 import { judgeDisks } from './judge-disks.ts';
-import { type PoolVerdict, poolName } from './judge-pool.ts';
-import { makePool, poolStepId } from './make-pool.ts';
+import { type PoolVerdict } from './judge-pool.ts';
+import { type MachinePool, machinePools, stepIdOf } from './machine-pool.ts';
+import { makePool } from './make-pool.ts';
 import { disksNotFree } from './pool-faults.ts';
 import { poolSite } from './pool-site.ts';
 
@@ -25,7 +27,7 @@ export interface StorageApplyOptions extends RackOptions {
   readonly answerTimeout: Millis;
 }
 
-/** A pool for volumes on each machine, over the disks that the rack file names for data. Never throws. */
+/** The pools of each machine, as the rack file names them. Never throws. */
 export const runStorageApply = (options: StorageApplyOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, storageApply);
 
@@ -37,37 +39,41 @@ export const storageApply = ({ only, approval, answerTimeout }: StorageApplyOpti
     },
     async propose(rack) {
       const { emit, rackFile } = rack.options;
-      const machines = machinesToChange(rack, only).filter(({ storage = [] }) => storage.length > 0);
-      if (machines.length === 0) throw noDataDisks({ rack: rackFile.spec.name });
-      const site = poolSite(rack);
-      const verdicts = new Map<string, PoolVerdict>();
-      const looks = machines.map((entry) =>
+      const wanted = machinePools(rackFile.spec, machinesToChange(rack, only));
+      if (wanted.length === 0) throw noDataDisks({ rack: rackFile.spec.name });
+      const agent = nodeAgent(rackFile.spec, rack.cluster.kube, rack.ports.clock);
+      const site = poolSite(rack, agent);
+      const verdicts = new Map<MachinePool, PoolVerdict>();
+      const looks = wanted.map((one) =>
         judgeDisks({
-          ...{ ...site, entry, timeout: answerTimeout },
-          wasAsked: rack.journal.pastOf(poolStepId(entry.name)).uncertain,
-          tell: (verdict) => verdicts.set(entry.name, verdict),
+          ...{ ...one, look: site.look, clock: site.clock, timeout: answerTimeout },
+          wasAsked: rack.journal.pastOf(stepIdOf('pool', one)).uncertain,
+          tell: (verdict) => verdicts.set(one, verdict),
         }),
       );
       const early = outcomeOf(await rack.execute(looks));
       if (early !== undefined) return { early };
 
-      for (const [name, verdict] of verdicts)
+      for (const [{ entry, pool }, verdict] of verdicts)
         if (verdict.kind === 'other') {
-          const reason = `${name} is left as it is: LINSTOR has ${verdict.pools.join(', ')} there, and no ${poolName}.`;
+          const reason = `${entry.name} is left as it is: LINSTOR has ${verdict.pools.join(', ')} there, and no ${pool.name}.`;
           emit({ type: 'plan.doubted', reason });
         }
-      const pools = machines.flatMap((entry) => plannedPool(entry, verdicts.get(entry.name)));
-      const made = pools.map(({ entry, disks }) => makePool({ ...site, entry, approved: disks }));
-      const pooled = machines.filter(({ name }) => verdicts.get(name)?.kind === 'made');
-      const changes = await proposeChanges(rack, pooled, answerTimeout);
+      const pools = wanted.flatMap((one) => plannedPool(one, verdicts.get(one)));
+      const pooled = wanted.filter((one) => verdicts.get(one)?.kind === 'made');
+      const changes = await proposeChanges(rack, agent, pooled, answerTimeout);
       if ('early' in changes) return changes;
-      const fresh = pools.filter(({ disks }) => disks.length > 0).map(({ entry }) => entry.name);
-      const plan = [...made, ...changes.steps, ...(await proposeProof(rack, fresh, fresh.map(poolStepId)))];
+      const fresh = pools.filter(({ disks }) => disks.length > 0);
+      // Before there is a pool there is no volume whose way would change.
+      const paths = await proposePaths(rack, [...new Set([...fresh, ...pooled].map(({ entry }) => entry))]);
+      const after = paths.map(({ id }) => id);
+      const made = pools.map((one) => ({ ...makePool({ ...site, ...one, approved: one.disks }), after }));
+      const plan = [...paths, ...made, ...changes.steps, ...(await proposeProof(rack, { fresh, pooled, after }))];
       const view = await viewDataDisks(rack, [...pools, ...changes.planned], plan, {
         check: 'data-disks-free',
         hint: 'No disk is wiped here: rackwright storage wipe does that, or name other disks under storage.',
       });
-      const names = pools.map(({ entry }) => entry.name);
+      const names = [...new Set(pools.map(({ entry }) => entry.name))];
       return {
         view,
         async ensureReady() {
@@ -79,13 +85,21 @@ export const storageApply = ({ only, approval, answerTimeout }: StorageApplyOpti
         ask: () => askApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `${fresh.length === 0 ? 'the pools are as the rack file wants them' : `${fresh.join(', ')} ${fresh.length === 1 ? 'has' : 'have'} the pool ${poolName}`}; what waits for volumes goes on by itself`,
+        done: `${renderMade(fresh) || 'what the plan has shown is done'}; what waits for volumes goes on by itself`,
       };
     },
   });
 
-/** None for a machine that has its pool, or others. */
-function plannedPool(entry: MachineSpec, verdict: PoolVerdict | undefined): readonly PlannedDisks[] {
-  if (verdict?.kind === 'free') return [{ entry, disks: verdict.disks, reasons: [] }];
-  return verdict?.kind === 'refused' ? [{ entry, disks: [], reasons: verdict.reasons }] : [];
+const renderMade = (fresh: readonly MachinePool[]) =>
+  [...Map.groupBy(fresh, ({ pool }) => pool.name)]
+    .map(
+      ([name, all]) =>
+        `${all.map(({ entry }) => entry.name).join(', ')} ${all.length === 1 ? 'has' : 'have'} the pool ${name}`,
+    )
+    .join('; ');
+
+/** None for a machine that has this pool, or others. */
+function plannedPool(wanted: MachinePool, verdict: PoolVerdict | undefined): readonly (MachinePool & PlannedDisks)[] {
+  if (verdict?.kind === 'free') return [{ ...wanted, disks: verdict.disks, reasons: [] }];
+  return verdict?.kind === 'refused' ? [{ ...wanted, disks: [], reasons: verdict.reasons }] : [];
 }

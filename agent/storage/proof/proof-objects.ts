@@ -1,14 +1,29 @@
 import type { KubeObject, VolumeClass } from '../../../cluster/index.ts';
+import { forPool } from '../../../core/rack-spec/pools-of.ts';
 
 const namespace = 'kube-system';
 const metadataOf = (name: string) => ({ name, namespace, labels: { 'app.kubernetes.io/managed-by': 'rackwright' } });
 
-/** The volume on which volumes are tried, and the two pods that do it: kind and name of each. */
-export const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name: 'rackwright-volume', namespace };
-export const writer = { apiVersion: 'v1', kind: 'Pod', name: 'rackwright-volume-writer', namespace };
-export const reader = { apiVersion: 'v1', kind: 'Pod', name: 'rackwright-volume-reader', namespace };
+export interface ProofObject {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+}
 
-export const claimOf = ({ name }: VolumeClass): KubeObject => ({
+export type Proof = Readonly<Record<'claim' | 'writer' | 'reader', ProofObject>>;
+
+/** The volume on which a pool is tried, and the two pods that do it. */
+export function proofIn(pool: string): Proof {
+  const name = forPool('rackwright-volume', pool);
+  return {
+    claim: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace },
+    writer: { apiVersion: 'v1', kind: 'Pod', name: `${name}-writer`, namespace },
+    reader: { apiVersion: 'v1', kind: 'Pod', name: `${name}-reader`, namespace },
+  };
+}
+
+export const claimOf = ({ claim }: Proof, { name }: VolumeClass): KubeObject => ({
   ...{ apiVersion: claim.apiVersion, kind: claim.kind, metadata: metadataOf(claim.name) },
   spec: { storageClassName: name, accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '16Mi' } } },
 });
@@ -16,19 +31,20 @@ export const claimOf = ({ name }: VolumeClass): KubeObject => ({
 const file = '/volume/written-by';
 
 /** Writes its own UID, which no other pod has ever had. */
-export const writerOn = (node: string | undefined, { image }: VolumeClass): KubeObject =>
-  podOn(node, { ...writer, image, command: ['cp', '/own/uid', file] });
+export const writerOn = ({ claim, writer }: Proof, node: string | undefined, { image }: VolumeClass): KubeObject =>
+  podOn(node, { ...writer, claim, image, command: ['cp', '/own/uid', file] });
 
-export const readerOn = (node: string | undefined, { image }: VolumeClass): KubeObject =>
-  podOn(node, { ...reader, image, command: ['cat', file] });
+export const readerOn = ({ claim, reader }: Proof, node: string | undefined, { image }: VolumeClass): KubeObject =>
+  podOn(node, { ...reader, claim, image, command: ['cat', file] });
 
 interface ProofPod {
   readonly name: string;
+  readonly claim: ProofObject;
   readonly image: string;
   readonly command: readonly string[];
 }
 
-const podOn = (node: string | undefined, { name, image, command }: ProofPod): KubeObject => ({
+const podOn = (node: string | undefined, { name, claim, image, command }: ProofPod): KubeObject => ({
   ...{ apiVersion: 'v1', kind: 'Pod', metadata: metadataOf(name) },
   spec: {
     // By the scheduler: some volumes are only made when it has chosen the node.

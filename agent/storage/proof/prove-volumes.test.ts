@@ -31,7 +31,7 @@ async function cluster(read = (uid: string) => uid) {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
   const kube: UseKube = (use) => use(client as KubeClient);
   const run = async (nodes: readonly string[], more = {}) => {
-    const plan = proveVolumes({ kube, nodes, after: [], volumeClass: { ...volumeClass, ...more } });
+    const plan = proveVolumes({ kube, pool: 'data', nodes, after: [], volumeClass: { ...volumeClass, ...more } });
     const [pause, stop] = [new AbortController().signal, new AbortController().signal];
     const emit = () => undefined;
     const { failed } = await runPlan({ plan, journal, clock, emit, pollEvery: seconds(2), pause, stop });
@@ -43,9 +43,9 @@ async function cluster(read = (uid: string) => uid) {
 describe('proveVolumes', () => {
   it('writes on one node, reads on another, leaves nothing behind, and does so again only for more pools', async () => {
     const { run, journal, places, objects } = await cluster();
-    expect(areVolumesProven(journal, ['n1'])).toBe(false);
+    expect(areVolumesProven(journal, 'data', ['n1'])).toBe(false);
     expect([await run(['n1', 'n2', 'n3']), places, objects.size]).toEqual(['works', ['n1', 'n2'], 0]);
-    expect([['n2'], ['n1', 'n4']].map((nodes) => areVolumesProven(journal, nodes))).toEqual([true, false]);
+    expect([['n2'], ['n1', 'n4']].map((nodes) => areVolumesProven(journal, 'data', nodes))).toEqual([true, false]);
   });
 
   it('leaves it to Kubernetes where a volume is read that only the node with its copy reaches', async () => {
@@ -56,6 +56,6 @@ describe('proveVolumes', () => {
   it('does not call volumes good when another node reads something else', async () => {
     const { run, journal } = await cluster(() => 'an older state');
     expect(await run(['n1', 'n2'])).toBe('agent/volume-reads-other');
-    expect(areVolumesProven(journal, ['n1', 'n2'])).toBe(false);
+    expect(areVolumesProven(journal, 'data', ['n1', 'n2'])).toBe(false);
   });
 });

@@ -2,22 +2,24 @@ import { digText, type KubeClient, type KubeObject, type VolumeClass } from '../
 import { defineFault } from '../../../core/fault.ts';
 import type { Journal } from '../../../core/journal/journal.ts';
 import { blocked, done, type Plan, type Step, todo, type Verdict } from '../../../core/plan/step.ts';
+import { forPool } from '../../../core/rack-spec/pools-of.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { claim, claimOf, reader, readerOn, writer, writerOn } from './proof-objects.ts';
+import { claimOf, type ProofObject, proofIn, readerOn, writerOn } from './proof-objects.ts';
 import { whyNotBound } from './why-not-bound.ts';
 
-const readsOther = defineFault<{ written: string; read: string }>('agent/volume-reads-other', {
+const readsOther = defineFault<{ written: string; read: string; claim: ProofObject }>('agent/volume-reads-other', {
   kind: 'operator',
   title: ({ written, read }) =>
     `A volume was written with ${written}, and another node reads ${read || 'nothing'} there`,
-  state: () => `The volume is still there, as the claim ${claim.namespace}/${claim.name}.`,
+  state: ({ claim }) => `The volume is still there, as the claim ${claim.namespace}/${claim.name}.`,
   remedy: () =>
     `Put nothing on volumes before this is understood. See rackwright storage status, then delete the claim.`,
 });
 
 export interface ProveVolumes {
   readonly kube: UseKube;
+  readonly pool: string;
   readonly volumeClass: VolumeClass;
   /** Nodes with a pool; those whose pools are new come first. */
   readonly nodes: readonly string[];
@@ -28,38 +30,41 @@ export interface ProveVolumes {
 const lastStep = 'volume/removed';
 
 /** A volume is made, written on one node, and read on another one that has a pool, if there is one. Nothing of it stays. */
-export function proveVolumes({ kube, volumeClass, nodes, after }: ProveVolumes): Plan {
+export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVolumes): Plan {
+  const proof = proofIn(pool);
+  const { claim, writer, reader } = proof;
+  const idOf = (id: string) => forPool(id, pool, '/');
   // What only the node with the one copy reaches is where LINSTOR has put it.
   const [first, second = first] = volumeClass.isSeenEverywhere ? nodes : [];
   const step = (id: string, title: string, rest: Pick<Step, 'after' | 'check' | 'apply'>): Step => ({
-    ...{ id, title, timeout: minutes(15) },
+    ...{ id: idOf(id), title, timeout: minutes(15) },
     ...rest,
   });
   return [
     step('volume/written', `A volume of the class ${volumeClass.name} is written${placeOf(first)}`, {
       after,
-      check: (_past, signal) => kube((client) => checkPod(client, writer.name, signal)),
+      check: (_past, signal) => kube((client) => checkPod(client, writer, claim, signal)),
       apply: (_found, signal) =>
         kube(async (client) => {
-          await client.apply(claimOf(volumeClass), signal);
-          await anew(client, writerOn(first, volumeClass), signal);
+          await client.apply(claimOf(proof, volumeClass), signal);
+          await anew(client, writerOn(proof, first, volumeClass), signal);
         }),
     }),
     step('volume/read', `It is read${placeOf(second)}`, {
-      after: ['volume/written'],
+      after: [idOf('volume/written')],
       check: (_past, signal) =>
         kube(async (client) => {
-          const verdict = await checkPod(client, reader.name, signal);
+          const verdict = await checkPod(client, reader, claim, signal);
           if (verdict.kind !== 'done') return verdict;
           const written = (await find(client, writer, signal))?.metadata.uid ?? 'nothing';
           const read = (await client.readLog(reader.name, reader.namespace, signal)).trim();
-          if (read !== written) throw readsOther({ written, read });
+          if (read !== written) throw readsOther({ written, read, claim });
           return done;
         }),
-      apply: (_found, signal) => kube((client) => anew(client, readerOn(second, volumeClass), signal)),
+      apply: (_found, signal) => kube((client) => anew(client, readerOn(proof, second, volumeClass), signal)),
     }),
     step(lastStep, 'Nothing of it is left', {
-      after: ['volume/read'],
+      after: [idOf('volume/read')],
       check: (_past, signal) =>
         kube(async (client) => {
           const left = await Promise.all([reader, writer, claim].map((one) => find(client, one, signal)));
@@ -79,23 +84,28 @@ export function proveVolumes({ kube, volumeClass, nodes, after }: ProveVolumes):
 }
 
 /** An earlier run has seen a volume work when all of these nodes had their pools. */
-export function areVolumesProven(journal: Pick<Journal, 'pastOf'>, nodes: readonly string[]): boolean {
-  const { confirmed, uncertain, memory } = journal.pastOf(lastStep);
+export function areVolumesProven(journal: Pick<Journal, 'pastOf'>, pool: string, nodes: readonly string[]): boolean {
+  const { confirmed, uncertain, memory } = journal.pastOf(forPool(lastStep, pool, '/'));
   const proven = memory?.['pools']?.split(' ') ?? [];
   return confirmed && !uncertain && nodes.every((node) => proven.includes(node));
 }
 
 const placeOf = (node: string | undefined) => (node === undefined ? '' : ` on ${node}`);
 
-const find = (client: KubeClient, { apiVersion, kind, name, namespace }: typeof claim, signal: AbortSignal) =>
+const find = (client: KubeClient, { apiVersion, kind, name, namespace }: ProofObject, signal: AbortSignal) =>
   client.get(apiVersion, kind, name, namespace, signal);
 
-async function checkPod(client: KubeClient, name: string, signal: AbortSignal): Promise<Verdict> {
-  const pod = await find(client, { ...writer, name }, signal);
+async function checkPod(
+  client: KubeClient,
+  which: ProofObject,
+  claim: ProofObject,
+  signal: AbortSignal,
+): Promise<Verdict> {
+  const pod = await find(client, which, signal);
   const phase = digText(pod, 'status', 'phase');
   if (phase === 'Succeeded') return done;
   if (pod === undefined || phase === 'Failed') return todo('nobody has tried it yet');
-  return blocked((await whyNotBound(client, signal)) ?? `the pod ${name} is ${phase ?? 'Pending'}`);
+  return blocked((await whyNotBound(client, claim, signal)) ?? `the pod ${which.name} is ${phase ?? 'Pending'}`);
 }
 
 /** One that failed, as when its node was drained, is in the way of another one. */

@@ -1,8 +1,12 @@
 import { digText, type KubeClient } from '../../../cluster/index.ts';
-import { claim } from './proof-objects.ts';
+import type { ProofObject } from './proof-objects.ts';
 
 /** What Kubernetes said last of the volume that it does not make; `undefined` once it is there. */
-export async function whyNotBound(client: KubeClient, signal: AbortSignal): Promise<string | undefined> {
+export async function whyNotBound(
+  client: KubeClient,
+  claim: ProofObject,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   const { apiVersion, kind, name, namespace } = claim;
   const now = await client.get(apiVersion, kind, name, namespace, signal);
   if (digText(now, 'status', 'phase') === 'Bound') return undefined;
@@ -13,5 +17,5 @@ export async function whyNotBound(client: KubeClient, signal: AbortSignal): Prom
       (digText(one, 'lastTimestamp') ?? '') < (digText(other, 'lastTimestamp') ?? '') ? -1 : 1,
     )
     .at(-1);
-  return `LINSTOR has not made the volume yet: ${digText(last, 'message') ?? 'nobody says why'}`;
+  return `the volume is not made yet: ${digText(last, 'message') ?? 'nobody says why'}`;
 }

@@ -8,6 +8,7 @@ import type { KeepConfig } from '../../../rack/memory/config-keeper.ts';
 import { type BackUpFirst, backUpFirst } from '../../backup/back-up-first.ts';
 import type { Allowances } from '../../gates/allowances.ts';
 import { goingDownGates } from '../../gates/going-down-gates.ts';
+import { volumesAfterReturn } from '../../storage/volumes-after-return.ts';
 import { uncordonAfterUpgrade } from '../machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../machine/empty-machine.ts';
 import { failedUpgradeGate } from '../machine/failed-upgrade-gate.ts';
@@ -116,5 +117,6 @@ function wayOf(
   const replace = replaceSystem({ ...site, entry, talos, gates, after: idsOf(emptied.slice(-1)) });
   const mend = mendFor(entry, site, [replace.id]);
   const settle = settleUpgrade({ ...site, entry, after: [mend.id] });
-  return [...emptied, replace, mend, settle, uncordonAfterUpgrade(name, kube, [settle.id])];
+  const uncordon = uncordonAfterUpgrade(name, kube, [settle.id]);
+  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(entry, kube, [uncordon.id])];
 }

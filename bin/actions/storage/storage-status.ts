@@ -1,5 +1,6 @@
-import { readStorageReport, type StorageLine } from '../../../agent/index.ts';
+import { readStorageReport, type SecondLook, type StorageLine } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { type Millis, renderDuration, seconds } from '../../../core/values/millis.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { renderBytes } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
@@ -11,28 +12,29 @@ import type { World } from '../../session/world.ts';
 
 export interface StorageFlags {
   readonly output: ListOutput;
+  readonly over?: Millis;
 }
 
-export const storageStatus = (path: string, { output }: StorageFlags, world: World): Promise<ExitCode> =>
+export const storageStatus = (path: string, { output, over }: StorageFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
-    const listing = await listStorage(path, world);
+    const listing = await listStorage(path, world, { clock: world.clock, over });
     await printListing(listing, output, world);
     return listing.items.some(hasTrouble) ? 2 : 0;
   });
 
 export const hasTrouble = ({ troubles }: StorageLine): boolean => troubles.length > 0;
 
-export async function listStorage(path: string, world: World): Promise<Listing<StorageLine>> {
+export async function listStorage(path: string, world: World, second?: SecondLook): Promise<Listing<StorageLine>> {
   const place = await readRackPlace(path, {}, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
-  const items = await readStorageReport(spec.name, kube);
+  const items = await readStorageReport(spec.name, kube, second);
   const columns = [
     { head: 'WHAT', cell: ({ kind }: StorageLine) => kind },
     { head: 'NAME', cell: ({ name }: StorageLine) => name },
     { head: 'NODE', cell: ({ node }: StorageLine) => node },
-    { head: 'STATE', cell: stateOf },
+    { head: 'STATE', cell: (line: StorageLine) => stateOf(line) + paceOf(line) },
     { head: 'SEES', cell: ({ sees }: StorageLine) => wordsOf(sees) },
     { head: 'SEEN BY', cell: ({ seenAs }: StorageLine) => wordsOf(seenAs) },
     { head: 'TROUBLE', cell: ({ troubles }: StorageLine) => troubles[0] ?? '' },
@@ -45,6 +47,18 @@ const stateOf = ({ state, freeBytes, totalBytes }: StorageLine): string =>
   freeBytes === undefined || totalBytes === undefined
     ? state
     : `${renderBytes(freeBytes)} of ${renderBytes(totalBytes)} left`;
+
+function paceOf({ kind, bytesPerSecond, secondsLeft }: StorageLine): string {
+  if (bytesPerSecond === undefined) return '';
+  if (secondsLeft === undefined) return kind === 'pool' ? ', not filling' : ', not moving';
+  return `, ${renderBytes(bytesPerSecond)}/s, ${kind === 'pool' ? 'full' : 'done'} in ${spanOf(secondsLeft)}`;
+}
+
+function spanOf(secondsLeft: number): string {
+  const hours = Math.floor(secondsLeft / 3600);
+  if (hours < 2) return renderDuration(seconds(secondsLeft));
+  return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
+}
 
 const wordsOf = (words: Readonly<Record<string, string>> = {}): string =>
   Object.entries(words)

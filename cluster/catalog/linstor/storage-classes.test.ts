@@ -7,6 +7,6 @@ it.each([
   [2, '2'],
   [9, '3'],
 ])('with disks for data on %i machines a volume is wished on %s of them', (storageNodes, copies) => {
-  const [replicated] = storageClasses({ storageNodes });
+  const [replicated] = storageClasses({ storageNodes, pools: [], copies: 3 });
   expect(dig(replicated, 'parameters', 'linstor.csi.linbit.com/autoPlace')).toBe(copies);
 });

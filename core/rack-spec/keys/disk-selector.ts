@@ -35,6 +35,8 @@ const wishes = z.strictObject({
 export const diskSelector = wishes
   .refine((selector) => Object.values(selector).some((wish) => wish !== undefined), {
     error: 'must name at least one of serial, wwid, model, transport, minSizeGB, maxSizeGB',
+    // Otherwise a pool with a mistake would be reported as a selector with unknown keys.
+    abort: true,
   })
   .refine(({ minSizeGB = 0, maxSizeGB = Infinity }) => minSizeGB <= maxSizeGB, {
     error: 'asks for a minSizeGB above its maxSizeGB; allowed: one not above the other',

@@ -4,6 +4,7 @@ import { configPatches } from './config-patch.ts';
 import { diskSelector } from './disk-selector.ts';
 import { machineNetwork } from './machine-network.ts';
 import { managementController, powerSwitch } from './power.ts';
+import { machineStorage } from './storage.ts';
 import { addressRange, dnsLabel, fingerprint, ipv4, mac, uuid } from './text-forms.ts';
 
 const role = z.enum(['controlplane', 'worker']);
@@ -21,11 +22,10 @@ const shared = {
   disk: diskSelector
     .optional()
     .describe('The one disk that Talos is installed on; everything on it is lost. Has to fit exactly one disk.'),
-  storage: z
-    .array(diskSelector)
+  storage: machineStorage
     .optional()
     .describe(
-      'Disks for data, which an install never writes; every disk that one of these fits is protected. `rackwright storage apply` makes a pool for volumes of all of them.',
+      'Pools, which `rackwright storage apply` makes; an install never writes their disks. Bare selectors are the disks of the thin pool `data`.',
     ),
   network: machineNetwork.optional().describe('Bond, VLANs, MTU and further links; DHCP.'),
   failureDomain: failureDomain.optional().describe('What the machine shares with others that fail with it.'),

@@ -41,6 +41,8 @@ export class SimDisk {
   /** The volume group that it is in; `isActive`: the kernel has its volumes, so that nobody can wipe the disk. */
   group: string | undefined;
   isActive = false;
+  /** How the pool is built that it is in. */
+  layout: { readonly thinPool?: string | undefined; readonly zpool?: string; readonly isMirror?: boolean } = {};
 
   constructor(hardware: DiskScenario) {
     this.hardware = hardware;
@@ -80,7 +82,14 @@ export class SimDisk {
     this.signatures = this.signatures.filter(({ partition }) => partition < 3);
   }
 
-  joinGroup(group: string): void {
+  joinZpool(zpool: string, isMirror: boolean): void {
+    this.erase();
+    this.signatures = [{ partition: 0, name: 'zfs' }];
+    this.layout = { zpool, isMirror };
+  }
+
+  joinGroup(group: string, layout: SimDisk['layout'] = { thinPool: 'data' }): void {
+    this.layout = layout;
     this.signatures = [{ partition: 0, name: 'lvm2-pv' }];
     this.group = group;
     this.isActive = true;
@@ -89,6 +98,7 @@ export class SimDisk {
   /** Nothing is on it any more. */
   erase(): void {
     this.group = undefined;
+    this.layout = {};
     this.isActive = false;
     this.signatures = [];
     this.install = undefined;

@@ -15,7 +15,7 @@ export async function runVolumes(
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<void> {
   while (!signal.aborted) {
-    if (linstor.pools.length > 0) {
+    if (linstor.pools.nodes().length > 0) {
       const claims = store.all('v1', 'PersistentVolumeClaim');
       for (const claim of claims) bind(claim);
       for (const name of linstor.volumes.copies.keys())
@@ -29,9 +29,11 @@ export async function runVolumes(
     const name = digText(claim, 'spec', 'storageClassName') ?? '';
     const storageClass = store.find('storage.k8s.io/v1', 'StorageClass', name);
     const copies = Number(dig(storageClass, 'parameters', `${driver}/autoPlace`) ?? 1);
+    const pool = digText(storageClass, 'parameters', `${driver}/storagePool`) ?? 'data';
+    const nodes = linstor.pools.nodes(pool);
     const isOurs = digText(storageClass, 'provisioner') === driver;
-    if (digText(claim, 'status', 'phase') === 'Bound' || !isOurs || copies > linstor.pools.length) return;
-    linstor.volumes.copies.set(claim.metadata.name, linstor.pools.toSorted().slice(0, copies));
+    if (digText(claim, 'status', 'phase') === 'Bound' || !isOurs || copies > nodes.length) return;
+    linstor.volumes.make(claim.metadata.name, pool, nodes.toSorted().slice(0, copies));
     store.put({ ...claim, status: { phase: 'Bound' } }, 'csi');
   }
 
@@ -43,7 +45,7 @@ export async function runVolumes(
     const isBound = (name: string) =>
       digText(store.find('v1', 'PersistentVolumeClaim', name, pod.metadata.namespace), 'status', 'phase') === 'Bound';
     if (!claims.every(isBound)) return;
-    const nodeName = digText(pod, 'spec', 'nodeSelector', 'kubernetes.io/hostname') ?? linstor.pools[0];
+    const nodeName = digText(pod, 'spec', 'nodeSelector', 'kubernetes.io/hostname') ?? linstor.pools.nodes()[0];
     store.put({ ...pod, spec: { ...(pod['spec'] as object), nodeName } }, 'scheduler');
   }
 }

@@ -1,51 +1,77 @@
-import { linstorExchange } from '../../recorded/recorded-storage.ts';
-import type { SimDisk } from '../disk/sim-disk.ts';
+import { dig, digText } from '../../../cluster/kube/kube-object.ts';
 import { isReady } from '../kubernetes/node-object.ts';
 import type { KubeStore } from '../kubernetes/objects/kube-store.ts';
 import type { ServiceAnswer } from '../kubernetes/pods/workloads.ts';
+import { obeyed, recorded, said } from './linstor-words.ts';
+import { freeDisks, type RackMachine, SimPools } from './sim-pools.ts';
 import { SimVolumes } from './sim-volumes.ts';
 
-interface RackMachine {
-  readonly name: string;
-  readonly disks: readonly SimDisk[];
-}
-
-/** LINSTOR lists no disk that is smaller. */
-const leastBytes = 2n ** 30n;
+/** Given the body, and what stands for each `*` of its path. One that answers nothing has obeyed. */
+type Route = (body: unknown, ...names: string[]) => ServiceAnswer | undefined;
 
 /**
  * LINSTOR's controller with a satellite on each node of a simulated rack. Its answers are those of a real one (test/recorded/storage), with
- * the nodes and disks of this rack.
+ * the nodes and disks of this rack; LINSTOR's own client reads them in test/interop.
  */
 export class SimLinstor {
   readonly volumes = new SimVolumes();
+  readonly pools = new SimPools();
   readonly #machines: readonly RackMachine[];
-  readonly #store: KubeStore;
-  /** Bytes by the name of the node. */
-  readonly #pools = new Map<string, bigint>();
+  readonly #store: Pick<KubeStore, 'find' | 'all'>;
+  readonly #addresses = new Map<string, unknown>();
+  readonly #connections: object[] = [];
 
-  constructor(machines: readonly RackMachine[], store: KubeStore) {
+  readonly #routes: Readonly<Record<string, Route>> = {
+    'GET controller/version': () => recorded('version'),
+    'GET nodes': () => said(this.#satellites()),
+    'GET view/storage-pools': () => said(this.pools.view()),
+    'GET view/resources': () => said(this.volumes.view((one) => this.#isOnline(one))),
+    'GET resource-definitions': () =>
+      said([...this.volumes.ordered.keys()].map((name) => ({ name, resource_group_name: `sc-${name}` }))),
+    'GET resource-groups': () =>
+      said(
+        [...this.volumes.ordered].map(([name, { count }]) => ({
+          name: `sc-${name}`,
+          select_filter: { place_count: count },
+        })),
+      ),
+    'GET node-connections': () => said(this.#connections),
+    'GET physical-storage/*': (_, node) => freeDisks(this.#machine(node)),
+    'POST physical-storage/*': (body, node) => this.pools.make(this.#machine(node), body),
+    'POST nodes/*/storage-pools': (body, node) => this.pools.adopt(this.#machine(node), body),
+    'DELETE nodes/*/storage-pools/*': (_, node, pool) => this.#forgetPool(node, pool),
+    'POST nodes/*/net-interfaces': (body, node) => void this.#addresses.set(node, body),
+    'PUT node-connections/*/*': (body, one, other) =>
+      void this.#connections.push({ node_a: one, node_b: other, props: dig(body, 'override_props') }),
+    'PUT nodes/*/evacuate': (_, node) =>
+      this.volumes.evacuate(node, this.pools.nodes()) ? obeyed : recorded('node-evacuate-again'),
+    'DELETE nodes/*/lost': (_, node) => this.#lose(node),
+    'POST resource-definitions/*/resources': (body, volume) =>
+      this.volumes.fill(volume, digText((body as unknown[])[0], 'resource', 'node_name') ?? ''),
+    'PUT resource-definitions/*/resources/*': (_, volume, node) => this.volumes.fill(volume, node),
+    'PUT resource-definitions/*/resources/*/toggle-disk/diskful/*': (_, volume, node) =>
+      this.volumes.fill(volume, node),
+    'PUT resource-definitions/*/resources/*/toggle-disk/diskless': (_, volume, node) =>
+      void this.volumes.withoutDisk.set(`${volume} ${node}`, 'client'),
+  };
+
+  constructor(machines: readonly RackMachine[], store: Pick<KubeStore, 'find' | 'all'>) {
     this.#machines = machines;
     this.#store = store;
   }
 
-  /** Names of the nodes that have a pool. */
-  get pools(): readonly string[] {
-    return [...this.#pools.keys()];
+  answer(method: string, path: string, body: string): ServiceAnswer | undefined {
+    for (const [pattern, route] of Object.entries(this.#routes)) {
+      const names = new RegExp(`^${pattern.replace(' ', ' v1/').replaceAll('*', '([^/]+)')}$`)
+        .exec(`${method} ${path}`)
+        ?.slice(1);
+      if (names !== undefined) return route(JSON.parse(body || '{}'), ...names) ?? obeyed;
+    }
+    return undefined;
   }
 
-  answer(method: string, path: string, body: string): ServiceAnswer | undefined {
-    const [, node] = /^v1\/physical-storage\/([^/]+)$/.exec(path) ?? [];
-    const machine = this.#machines.find(({ name }) => name === node);
-    if (machine !== undefined) return method === 'POST' ? this.#makePool(machine, body) : freeDisks(machine);
-    const [, name = '', order] = /^v1\/nodes\/([^/]+)\/(\w+)$/.exec(path) ?? [];
-    if (method === 'PUT' && order === 'evacuate')
-      return this.volumes.evacuate(name, this.pools) ? said([]) : recorded('node-evacuate-again');
-    if (method === 'DELETE' && order === 'lost') return this.#lose(name);
-    if (method !== 'GET') return undefined;
-    if (path === 'v1/nodes') return said(this.#satellites());
-    if (path === 'v1/view/storage-pools') return said([...this.#pools].map(pool));
-    return path === 'v1/view/resources' ? said(this.volumes.view((one) => this.#isOnline(one))) : undefined;
+  #machine(name: string): RackMachine {
+    return this.#machines.find((one) => one.name === name) ?? { name, disks: [] };
   }
 
   #isOnline(name: string): boolean {
@@ -55,10 +81,14 @@ export class SimLinstor {
 
   /** One with a pool is still known when Kubernetes has forgotten it. */
   #satellites(): object[] {
-    const names = new Set([...this.#store.all('v1', 'Node').map(({ metadata }) => metadata.name), ...this.pools]);
+    const names = new Set([
+      ...this.#store.all('v1', 'Node').map(({ metadata }) => metadata.name),
+      ...this.pools.nodes(),
+    ]);
     return [...names].map((name) => ({
       name,
       type: 'SATELLITE',
+      ...(this.#addresses.has(name) && { net_interfaces: [this.#addresses.get(name)] }),
       connection_status: this.#isOnline(name) ? 'ONLINE' : 'OFFLINE',
       ...(this.volumes.evacuated.has(name) && { flags: ['EVACUATE'] }),
     }));
@@ -66,42 +96,14 @@ export class SimLinstor {
 
   #lose(name: string): ServiceAnswer {
     if (this.#isOnline(name)) return recorded('node-lost-while-online');
-    this.#pools.delete(name);
+    this.pools.forget(name);
     this.volumes.forget(name);
     return recorded('node-lost-offline');
   }
 
-  #makePool({ name, disks }: RackMachine, body: string): ServiceAnswer {
-    const { device_paths: paths } = JSON.parse(body) as { readonly device_paths: readonly string[] };
-    const taken = disks.filter(({ hardware }) => paths.includes(hardware.path));
-    const isUsed = taken.some(({ signatures }) => signatures.length > 0);
-    const answer = this.#pools.has(name) ? 'again' : isUsed ? 'on-used-disk' : 'n1';
-    if (answer === 'n1') {
-      for (const disk of taken) disk.joinGroup('linstor_data');
-      this.#pools.set(
-        name,
-        taken.reduce((sum, { hardware }) => sum + hardware.sizeBytes, 0n),
-      );
-    }
-    const { status = 200, answer: words } = linstorExchange(`physical-create-${answer}`);
-    return { status, answer: JSON.parse(JSON.stringify(words).replaceAll('n1', name)) as object };
+  #forgetPool(node: string, pool: string): ServiceAnswer {
+    if (this.volumes.uses(node, pool)) return recorded('storage-pool-delete-in-use', node);
+    this.pools.forget(node, pool);
+    return obeyed;
   }
 }
-
-const said = (answer: object): ServiceAnswer => ({ status: 200, answer });
-
-const recorded = (name: string) => linstorExchange(name) as ServiceAnswer;
-
-const pool = ([node, bytes]: readonly [string, bigint]) => ({
-  ...{ storage_pool_name: 'data', node_name: node, provider_kind: 'LVM_THIN' },
-  ...{ free_capacity: Number(bytes / 1024n), total_capacity: Number(bytes / 1024n) },
-});
-
-const freeDisks = ({ disks }: RackMachine): ServiceAnswer =>
-  said(
-    disks
-      .filter(({ signatures, hardware }) => signatures.length === 0 && hardware.sizeBytes > leastBytes)
-      .map(({ hardware }) => ({
-        ...{ size: Number(hardware.sizeBytes), rotational: hardware.rotational, device: hardware.path },
-      })),
-  );

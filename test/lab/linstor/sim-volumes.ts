@@ -5,8 +5,33 @@ const looksToFill = 4;
 export class SimVolumes {
   /** Nodes by the name of the volume. */
   readonly copies = new Map<string, readonly string[]>();
+  readonly ordered = new Map<string, { readonly pool: string; readonly count: number }>();
+  /** By `VOLUME NODE`: by intention, or after an error. */
+  readonly withoutDisk = new Map<string, 'client' | 'detached'>();
   readonly evacuated = new Set<string>();
   #filling: { readonly volume: string; readonly from: string; readonly to: string; looks: number }[] = [];
+
+  make(volume: string, pool: string, nodes: readonly string[]): void {
+    this.copies.set(volume, nodes);
+    this.ordered.set(volume, { pool, count: nodes.length });
+  }
+
+  /** A node gets a copy, or its disk again. */
+  fill(volume: string, to: string): undefined {
+    this.withoutDisk.delete(`${volume} ${to}`);
+    this.copies.set(volume, [...new Set([...(this.copies.get(volume) ?? []), to])]);
+    this.#filling.push({ volume, from: '', to, looks: 0 });
+  }
+
+  uses(node: string, pool: string): boolean {
+    return [...this.copies].some(([volume, nodes]) => nodes.includes(node) && this.#poolOf(volume, node) === pool);
+  }
+
+  #poolOf(volume: string, node: string): string | undefined {
+    return this.withoutDisk.get(`${volume} ${node}`) === 'client'
+      ? 'DfltDisklessStorPool'
+      : this.ordered.get(volume)?.pool;
+  }
 
   /** False when some volume has nowhere to go. Each call makes further copies, as a real one does. */
   evacuate(from: string, pools: readonly string[]): boolean {
@@ -41,15 +66,25 @@ export class SimVolumes {
             nodes.filter((one) => one !== node && isOnline(one) && isOnline(node)).map((one) => [one, value]),
           );
         const isFilling = this.#filling.some(({ volume, to }) => volume === name && to === node);
+        const lack = this.withoutDisk.get(`${name} ${node}`);
+        const withDisk = isFilling ? 'SyncTarget(17.35%)' : 'UpToDate';
         const state = {
-          disk_state: isFilling ? 'SyncTarget(17.35%)' : 'UpToDate',
+          disk_state: lack === undefined ? withDisk : 'Diskless',
           replication_states: peers({ replication_state: 'Established' }),
         };
         return {
           name,
           node_name: node,
+          ...(lack === 'client' && { flags: ['DISKLESS', 'DRBD_DISKLESS'] }),
           layer_object: { type: 'DRBD', drbd: { connections: peers({ connected: true }) } },
-          volumes: [{ volume_number: 0, ...(isOnline(node) && { state }) }],
+          volumes: [
+            {
+              volume_number: 0,
+              storage_pool_name: this.#poolOf(name, node),
+              allocated_size_kib: 16_384,
+              ...(isOnline(node) && { state }),
+            },
+          ],
         };
       }),
     );

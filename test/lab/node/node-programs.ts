@@ -1,5 +1,6 @@
 import type { NodeWorld, ProgramResult } from '../../../agent/node/node-world.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
+import { runPoolProgram } from './pool-programs.ts';
 
 const ended = (output: object | string): ProgramResult => ({
   exitCode: 0,
@@ -9,7 +10,7 @@ const ended = (output: object | string): ProgramResult => ({
 const failed = (errors: string): ProgramResult => ({ exitCode: 1, output: '', errors });
 
 /** As `wipefs` names what Talos names otherwise. */
-const signatureNames: Readonly<Record<string, string>> = { 'lvm2-pv': 'LVM2_member' };
+const signatureNames: Readonly<Record<string, string>> = { 'lvm2-pv': 'LVM2_member', zfs: 'zfs_member' };
 
 /** What the programs that the node agent calls find on the disks of a simulated machine, in the form that was recorded (test/recorded/node). */
 export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
@@ -17,7 +18,12 @@ export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
   const programs: Readonly<Record<string, (args: readonly string[]) => ProgramResult>> = {
     lsblk: () => ended({ blockdevices: disks.map(blockDevice) }),
     pvs: () => ended({ report: [{ pv: disks.map(physicalVolume) }] }),
-    lvs: () => ended({ report: [{ lv: disks.flatMap(logicalVolumes) }] }),
+    lvs: (args) =>
+      ended(
+        args.includes('--all')
+          ? runPoolProgram(disks, ['lvs', ...args])
+          : { report: [{ lv: disks.flatMap(logicalVolumes) }] },
+      ),
     wipefs(args) {
       const path = args.at(-1) ?? '';
       const disk = onDisk(path);
@@ -34,14 +40,14 @@ export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
       disk.isActive = false;
       return ended('');
     },
-    /** In the container of LINSTOR's satellite: what changes its volume group. */
-    nsenter(args) {
-      const [program, ...rest] = args.slice(args.indexOf('--') + 1);
-      const named = rest.flatMap((path) => onDisk(path) ?? []);
-      if (program === 'vgextend') for (const disk of named) disk.joinGroup('linstor_data');
-      if (program === 'pvremove') for (const disk of named) disk.erase();
-      return ended('');
-    },
+    nsenter: (args) => ended(runPoolProgram(disks, args.slice(args.indexOf('--') + 1))),
+    ...Object.fromEntries(
+      ['vgcreate', 'lvcreate', 'lvconvert', 'vgrename'].map((name) => [
+        name,
+        (args: readonly string[]) => ended(runPoolProgram(disks, [name, ...args])),
+      ]),
+    ),
+    drbdsetup: () => ended('exists -'),
     smartctl(args) {
       const { model, serial, wwid = '' } = onDisk(args.at(-1) ?? '')?.hardware ?? {};
       const health = { smart_status: { passed: true }, temperature: { current: 31 } };
@@ -97,7 +103,7 @@ function signaturesOf(disk: SimDisk | undefined): object | string {
   return {
     signatures: found.map(({ name }) => ({
       ...{ device, offset: '0x218', type: signatureNames[name] ?? name },
-      ...{ uuid: `${name}-of-${device}`, label: null },
+      ...{ uuid: `${name}-of-${device}`, label: disk.layout.zpool ?? null },
     })),
   };
 }

@@ -1,0 +1,55 @@
+import { z } from 'zod';
+import { groupDrbdEvents, textOf } from '../reading/parse-drbd-events.ts';
+
+const peer = z.object({
+  name: z.string(),
+  connection: z.string(),
+  role: z.string(),
+  isClient: z.boolean(),
+  /** This node is being filled from it. */
+  isSource: z.boolean(),
+  /** What this node knows to differ between the two. */
+  outOfSyncKiB: z.number(),
+});
+
+/** One node's end of a volume, as DRBD itself tells it: LINSTOR was seen to call a link connected that was StandAlone. */
+const drbdEnd = z.object({
+  resource: z.string(),
+  role: z.string(),
+  /** It has no data, by intention. */
+  isClient: z.boolean(),
+  isUpToDate: z.boolean(),
+  peers: z.array(peer),
+});
+export type DrbdEnd = z.infer<typeof drbdEnd>;
+
+/** What the agent answers to `listen` and `link`. */
+export const endsAnswer = z.object({ ends: z.array(drbdEnd).readonly(), obstacles: z.array(z.string()).readonly() });
+export type EndsAnswer = z.infer<typeof endsAnswer>;
+
+/** DRBD 8.4 leaves out the name of its one peer while it stands alone. */
+const peerOf = (facts: ReadonlyMap<string, string>) => facts.get('conn-name') ?? 'peer';
+
+/** Of what `drbdsetup events2 --now --statistics` prints. */
+export const parseDrbdEnds = (output: string): readonly DrbdEnd[] =>
+  groupDrbdEvents(output).map(({ resource, of }) => ({
+    resource,
+    role: textOf(of('resource')[0], 'role'),
+    isClient: allSay(of('device'), 'client', 'yes'),
+    isUpToDate: allSay(of('device'), 'disk', 'UpToDate'),
+    peers: of('connection').map((link) => {
+      const name = peerOf(link);
+      const devices = of('peer-device').filter((facts) => peerOf(facts) === name);
+      return {
+        name,
+        connection: textOf(link, 'connection'),
+        role: textOf(link, 'role'),
+        isClient: allSay(devices, 'peer-client', 'yes'),
+        isSource: devices.some((facts) => facts.get('replication') === 'SyncTarget'),
+        outOfSyncKiB: devices.reduce((sum, facts) => sum + Number(facts.get('out-of-sync') ?? 0), 0),
+      };
+    }),
+  }));
+
+const allSay = (lines: readonly ReadonlyMap<string, string>[], key: string, value: string) =>
+  lines.length > 0 && lines.every((facts) => facts.get(key) === value);

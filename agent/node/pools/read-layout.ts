@@ -1,0 +1,65 @@
+import type { NodeWorld } from '../node-world.ts';
+import type { NodePool } from '../order.ts';
+import { lvmConfig } from '../reading/parse-lvm.ts';
+import { type NodeReading, say } from '../reading/read-node.ts';
+import { zpool } from './pool-commands.ts';
+
+/** How a pool is built. */
+export interface Layout {
+  /** Where it is not what was asked for. */
+  readonly misfits: readonly string[];
+  /** Mirrored volumes of LVM of which a half is gone. */
+  readonly degraded: readonly string[];
+  /** It is known to have no volumes. */
+  readonly isUnused: boolean;
+}
+
+/** `undefined` when the node has no such pool. Fault `node/unread`. */
+export async function readLayout(
+  world: NodeWorld,
+  { physical }: Pick<NodeReading, 'physical'>,
+  pool: NodePool,
+): Promise<Layout | undefined> {
+  const { kind, group, volume } = pool;
+  if (kind === 'zfs') return readZpool(world, pool);
+  if (physical.every((one) => one.group !== group)) return undefined;
+  const columns = ['--noheadings', '--separator', ':', '--options', 'lv_name,segtype,lv_health_status'];
+  const said = await say(world, 'lvs', ['--all', '--config', lvmConfig, ...columns, group]);
+  const rows = [...said.matchAll(/^ *(\[?)([^\]:\s]+)\]?:(.*):(.*)$/gm)].map(([, hidden, name = '', type, health]) => ({
+    isHidden: hidden !== '',
+    name,
+    type,
+    health,
+  }));
+  const isThin = rows.some(({ name, type }) => name === volume && type === 'thin-pool');
+  const mirrors = rows.filter(
+    ({ name, type }) => type === 'raid1' && [`${volume}_tdata`, `${volume}_tmeta`].includes(name),
+  );
+  return {
+    misfits: [
+      ...(isThin === (kind === 'lvm-thin') ? [] : [`${group} is not of the kind ${kind}`]),
+      ...mirrorMisfits(pool, mirrors.length === 2),
+    ],
+    degraded: mirrors.filter(({ health }) => health === 'partial').map(({ name }) => name),
+    isUnused: rows.every(({ isHidden, type }) => isHidden || type === 'thin-pool'),
+  };
+}
+
+async function readZpool(world: NodeWorld, pool: NodePool): Promise<Layout | undefined> {
+  const ask = (...words: string[]) => {
+    const [program, ...args] = zpool(...words);
+    return say(world, program, args);
+  };
+  if (!(await ask('list', '-H', '-o', 'name')).split('\n').includes(pool.group)) return undefined;
+  const status = await ask('status', pool.group);
+  const [, state = 'without a state'] = /^ *state: (\S+)/m.exec(status) ?? [];
+  const misfits = mirrorMisfits(pool, /^\s+mirror-\d/m.test(status));
+  return {
+    misfits: state === 'ONLINE' ? misfits : [`${pool.group} is ${state}`, ...misfits],
+    degraded: [],
+    isUnused: false,
+  };
+}
+
+const mirrorMisfits = ({ group, mirror = false }: NodePool, isMirror: boolean) =>
+  mirror === isMirror ? [] : [`${group} was made ${isMirror ? 'with' : 'without'} a mirror`];

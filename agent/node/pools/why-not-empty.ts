@@ -1,0 +1,13 @@
+import type { NodeWorld } from '../node-world.ts';
+import type { BlockDevice } from '../reading/block-device.ts';
+import { readDisk } from '../reading/read-node.ts';
+
+/** A sentence for each of these disks that no pool may take. Fault `node/unread`. */
+export async function whyNotEmpty(world: NodeWorld, disks: readonly BlockDevice[]): Promise<readonly string[]> {
+  const held: string[] = [];
+  for (const disk of disks) {
+    const { signatures, busy } = await readDisk(world, disk);
+    if (signatures.length + busy.length + disk.users.length > 0) held.push(`${disk.path} is not empty`);
+  }
+  return held;
+}

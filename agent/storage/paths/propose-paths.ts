@@ -1,0 +1,91 @@
+import {
+  type KubeClient,
+  type LinstorOrder,
+  linstorOrders,
+  readPaths,
+  readStorage,
+  tellLinstor,
+} from '../../../cluster/index.ts';
+import { defineFault } from '../../../core/fault.ts';
+import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { isInSubnet } from '../../../core/values/ipv4.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { resourcesOn } from '../judge-going-down.ts';
+
+const noAddress = defineFault<{ name: string; why: string }>('agent/no-replication-address', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name, why }) => `${name} cannot exchange copies over storage.network: ${why}`,
+  state: () => 'No pool was made, and no volume goes another way than before.',
+  remedy: () =>
+    'Give it one address there that stays, under network.vlans or network.links, and run the same command again.',
+});
+
+/**
+ * What makes these machines exchange copies over `storage.network`. Two that share a volume already keep their way, which is told: a
+ * network that nobody has tried would cut all copies off at once. Fault `agent/no-replication-address`.
+ */
+export async function proposePaths(
+  { cluster: { kube }, options, watch }: OpenRack,
+  machines: readonly MachineSpec[],
+): Promise<Plan> {
+  const { spec } = options.rackFile;
+  const subnet = spec.storage?.network;
+  if (subnet === undefined) return [];
+  const find = machineFinder({ spec, ...watch });
+  const addressOf = async (entry: MachineSpec) => {
+    const all = (await find(entry, options.stop)).addresses.map(({ cidr }) => cidr.split('/')[0] ?? '');
+    const [address, other] = all.filter((one) => isInSubnet(one, subnet));
+    if (address !== undefined && other === undefined) return [entry.name, address] as const;
+    throw noAddress({
+      name: entry.name,
+      why: `it has ${address === undefined ? 'no address' : 'several addresses'} in ${subnet}`,
+    });
+  };
+  const addresses = new Map(await Promise.all(machines.map(addressOf)));
+  const { orders, kept } = await kube((client) => readMissing(client, addresses, options.stop));
+  if (kept.length > 0)
+    options.emit({
+      type: 'plan.doubted',
+      reason: `These share volumes already, and are not moved to ${subnet}: ${kept.join('; ')}.`,
+    });
+  if (orders.length === 0) return [];
+  return [
+    defineStep<readonly LinstorOrder[]>({
+      id: 'replication-paths',
+      title: `Copies are exchanged over ${subnet}`,
+      after: [],
+      timeout: minutes(60),
+      async check(_past, signal) {
+        const { orders: found } = await kube((client) => readMissing(client, addresses, signal));
+        return found.length === 0 ? done : todo(`LINSTOR lacks ${found.length} addresses and paths`, { found });
+      },
+      apply: (found, signal) =>
+        kube(async (client) => {
+          for (const order of found) await tellLinstor(client, order, signal);
+        }),
+    }),
+  ];
+}
+
+async function readMissing(client: KubeClient, addresses: ReadonlyMap<string, string>, signal: AbortSignal) {
+  const [paths, reading] = await Promise.all([readPaths(client, signal), readStorage(client, signal)]);
+  const orders: LinstorOrder[] = [];
+  for (const [name, address] of addresses) {
+    const known = paths.addresses.get(name);
+    if (known === undefined) orders.push(linstorOrders.addAddress(name, address));
+    else if (known !== address) throw noAddress({ name, why: `LINSTOR knows it as ${known}, and it has ${address}` });
+  }
+  const kept: string[] = [];
+  const names = [...new Set([...addresses.keys(), ...paths.addresses.keys()])];
+  for (const [at, one] of [...addresses.keys()].entries()) {
+    const shared = reading === undefined ? [] : resourcesOn(reading, one).flatMap(([, parts]) => parts);
+    for (const other of names.slice(at + 1).filter((name) => !paths.areJoined(one, name)))
+      if (shared.some(({ node }) => node === other)) kept.push(`${one} and ${other}`);
+      else orders.push(linstorOrders.setPath(one, other));
+  }
+  return { orders, kept };
+}

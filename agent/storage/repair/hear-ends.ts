@@ -1,0 +1,14 @@
+import type { Ends } from './plan-links.ts';
+import type { RepairSite } from './repair-site.ts';
+
+/** Asks DRBD on each of these nodes once, and gives the ends of any volume. Faults: those of `NodeAgent`. */
+export async function hearEnds(
+  { agent }: Pick<RepairSite, 'agent'>,
+  nodes: readonly string[],
+  signal: AbortSignal,
+): Promise<(resource: string) => Ends> {
+  const heard = await Promise.all(
+    [...new Set(nodes)].map(async (node) => (await agent.listen(node, signal)).ends.map((end) => [node, end] as const)),
+  );
+  return (resource) => new Map(heard.flat().filter(([, end]) => end.resource === resource));
+}

@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+import { minutes } from '../../../core/values/millis.ts';
+import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { nodePrograms } from '../../../test/lab/node/node-programs.ts';
+import { drbdEvents, drbdReading } from '../../../test/recorded/recorded-storage.ts';
+import { listenToDrbd, mendLink } from '../../node/links/mend-link.ts';
+import type { NodeWorld } from '../../node/node-world.ts';
+import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
+import type { RepairSite } from './repair-site.ts';
+
+const { signal } = new AbortController();
+const past = { uncertain: false, confirmed: false };
+
+/** Three nodes whose DRBD 9 says what a real one did in a situation. `ran`: what their agents gave drbdadm. */
+function nodesIn(situation: string, change = (_node: string, said: string) => said) {
+  const now = { situation };
+  const ran: string[] = [];
+  const worldOf = (node: string): NodeWorld => ({
+    ...nodePrograms([]),
+    async run(program, args) {
+      if (program === 'nsenter') ran.push(`${node}: ${args.slice(args.indexOf('drbdadm') + 1).join(' ')}`);
+      return { exitCode: 0, errors: '', output: change(node, drbdEvents(now.situation).get(node) ?? '') };
+    },
+  });
+  const site: RepairSite = {
+    clock: new VirtualClock(),
+    read: async () => drbdReading(now.situation),
+    tell: () => Promise.reject(new Error('LINSTOR has no say in this')),
+    agent: { listen: (node) => listenToDrbd(worldOf(node)), link: (node, link) => mendLink(worldOf(node), link) },
+  };
+  const reading = drbdReading(situation);
+  const resource = reading.replicas[0]?.resource ?? '';
+  const repairs = () => proposeRepairs(reading, new Map(), site, signal);
+  return {
+    now,
+    ran,
+    site,
+    repairs,
+    discard: (victim: string) => proposeDiscard(reading, { resource, victim }, site, signal),
+  };
+}
+
+const on = (node: string, from: string | RegExp, to: string) => (name: string, said: string) =>
+  name === node ? said.replace(from, to) : said;
+
+describe('copies that have given up on each other', () => {
+  it('are connected from the end that did, and are whole only when the resync is over', async () => {
+    const { now, ran, repairs } = nodesIn('11');
+    const [connect, whole] = (await repairs()).plan;
+    await applyStep(connect!);
+    expect(ran).toEqual(['n1: connect r0:n3']);
+    now.situation = '03';
+    expect([await connect?.check(past, signal), await whole?.check(past, signal)]).toMatchObject([
+      { kind: 'done' },
+      { kind: 'blocked' },
+    ]);
+    now.situation = '04';
+    expect(await whole?.check(past, signal)).toEqual({ kind: 'done' });
+  });
+
+  it('are told with both sides when they refuse again, and nothing is discarded', async () => {
+    const { ran, repairs } = nodesIn('17');
+    const [connect] = (await repairs()).plan;
+    await applyStep(connect!);
+    await expect(connect?.check(past, signal)).rejects.toThrow(
+      'n1 is Primary and has changed 512 KiB; n2 is Secondary',
+    );
+    expect(ran.join()).not.toContain('discard');
+  });
+
+  it('lose what the named one has, before anybody else connects', async () => {
+    const { now, ran, discard } = nodesIn('17');
+    const [step] = await discard('n2');
+    await applyStep(step!);
+    expect([ran[0], ran.filter((line) => line.includes('discard')).length]).toEqual([
+      'n2: connect --discard-my-data r1:n1',
+      1,
+    ]);
+    now.situation = '16';
+    expect(await step?.check(past, signal)).toEqual({ kind: 'done' });
+  });
+
+  it.each([
+    ['on n1 it is Primary', '17', 'n1', undefined],
+    ['n3 tells of no copy', '17', 'n3', undefined],
+    ['connected to the copy on n2', '11', 'n3', undefined],
+    ['n3 uses this copy', '17', 'n2', on('n2', 'Connected role:Secondary', 'Connected role:Primary')],
+    ['n1 does not say that its copy is good', '17', 'n2', on('n1', ' disk:UpToDate', ' disk:Inconsistent')],
+    ['DRBD on n1 says nothing', '17', 'n2', on('n1', /[^]*/, '')],
+    ['n2 says of n1: StandAlone', '05', 'n3', on('n2', 'n1 connection:Connected', 'n1 connection:StandAlone')],
+  ])('lose nothing when %s', async (why, situation, victim, change) => {
+    await expect(nodesIn(situation, change).discard(victim)).rejects.toThrow(why);
+  });
+
+  it('lose nothing that a pod has begun to use since the plan: the agent looks itself', async () => {
+    const { site, ran } = nodesIn('17');
+    const { obstacles } = await site.agent.link('n1', { resource: 'r1', peers: ['n2'], how: 'discard' });
+    expect([obstacles.length, ran]).toEqual([1, []]);
+  });
+
+  it('are not what a cut cable is taken for', async () => {
+    expect(await nodesIn('05').repairs()).toEqual({ plan: [], left: [expect.stringContaining('Connecting')] });
+  });
+});
+
+describe('a resync', () => {
+  async function watched(span: number, change?: Parameters<typeof nodesIn>[1]) {
+    const nodes = nodesIn('02', change);
+    const { plan } = await nodes.repairs();
+    for (const step of plan) await step.check(past, signal);
+    await nodes.site.clock.sleep(minutes(span));
+    return { ...nodes, step: plan[0]!, whole: plan.at(-1)! };
+  }
+
+  it('is left alone while it may move, and when it does', async () => {
+    const { now, step } = await watched(9);
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked' });
+    now.situation = '03';
+    expect(await step.check(past, signal)).toEqual({ kind: 'done' });
+  });
+
+  it('is started anew from its target after ten minutes, once, and not waited for for ever', async () => {
+    const { ran, step, whole } = await watched(10);
+    await applyStep(step);
+    expect(ran).toEqual(['n2: disconnect r0:n1', 'n2: connect r0:n1']);
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked' });
+    await expect(whole.check(past, signal)).rejects.toMatchObject({ code: 'agent/storage-not-mended' });
+  });
+
+  it('keeps its link while the source has lost another one', async () => {
+    const { step } = await watched(10, on('n1', 'n3 connection:Connected', 'n3 connection:Connecting'));
+    await expect(step.check(past, signal)).rejects.toThrow('n1 says of n3: Connecting');
+  });
+});

@@ -1,0 +1,78 @@
+import {
+  type LinstorOrder,
+  linstorOrders,
+  type Replica,
+  type StoragePool,
+  type StorageReading,
+  type WishedCopies,
+} from '../../../cluster/index.ts';
+import { nodeTroubles, resourceTroubles } from '../resource-troubles.ts';
+import { poolTroubles } from '../storage-report.ts';
+
+/** What gives a node a copy of a volume, and loses nothing. */
+export interface CopyOrder {
+  readonly resource: string;
+  readonly node: string;
+  readonly title: string;
+  readonly order: LinstorOrder;
+}
+
+/** A pool has to have so much more than a new copy takes. */
+const margin = 1.15;
+
+/** DRBD has let its disk go after an error. */
+export const isDetached = ({ isDiskless, volumes }: Replica): boolean =>
+  !isDiskless && volumes.some(({ diskState }) => diskState === 'Diskless');
+
+/**
+ * Copies that were detached take their disks again where the pool is well, and volumes that are whole get the copies that they lack, where
+ * most is free. `short`: those for which there is no place. Pure.
+ */
+export function planCopies(
+  { nodes, pools, replicas }: StorageReading,
+  wished: ReadonlyMap<string, WishedCopies>,
+): { readonly orders: readonly CopyOrder[]; readonly short: readonly string[] } {
+  const well = pools.filter((pool) => poolTroubles(pool).length + nodeTroubles(pool.node, nodes).length === 0);
+  const orders: CopyOrder[] = replicas
+    .filter(
+      (copy) => isDetached(copy) && well.some(({ node, name }) => node === copy.node && name === copy.volumes[0]?.pool),
+    )
+    .map(({ resource, node }) => ({
+      resource,
+      node,
+      title: `The copy of ${resource} on ${node} takes its disk again`,
+      order: linstorOrders.attachCopy(resource, node),
+    }));
+  const short: string[] = [];
+  const promised = new Map<StoragePool, number>();
+  const freeOf = (pool: StoragePool) => (pool.freeBytes ?? 0) - (promised.get(pool) ?? 0);
+  for (const [resource, parts] of Map.groupBy(replicas, (one) => one.resource)) {
+    const copies = parts.filter(({ isDiskless }) => !isDiskless);
+    const { count = 0, hasRules = false } = wished.get(resource) ?? {};
+    const [model] = copies;
+    const lacking = count - copies.length;
+    if (model?.hasDrbd !== true || lacking <= 0 || resourceTroubles(parts, nodes).length > 0) continue;
+    const bytes = model.volumes.reduce((sum, { allocatedBytes = Infinity }) => sum + allocatedBytes, 0);
+    const places = well
+      .filter(({ name, node }) => name === model.volumes[0]?.pool && copies.every((one) => one.node !== node))
+      .filter((pool) => !hasRules && freeOf(pool) >= bytes * margin)
+      .toSorted((one, other) => freeOf(other) - freeOf(one))
+      .slice(0, lacking);
+    if (places.length < lacking)
+      short.push(
+        `${resource} has ${copies.length} of ${count} copies, and ${hasRules ? 'rules for their places that only LINSTOR follows' : 'too few pools have room for it'}`,
+      );
+    for (const pool of places) {
+      const { node, name } = pool;
+      promised.set(pool, (promised.get(pool) ?? 0) + bytes);
+      const how = parts.some((part) => part.node === node) ? 'fillPart' : 'addCopy';
+      orders.push({
+        resource,
+        node,
+        title: `${resource} gets a copy on ${node}`,
+        order: linstorOrders[how](resource, node, name),
+      });
+    }
+  }
+  return { orders, short };
+}

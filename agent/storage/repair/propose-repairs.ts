@@ -1,0 +1,113 @@
+import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
+import { blocked, done, type Plan, type Step, todo } from '../../../core/plan/step.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { nodeTroubles, resourceTroubles } from '../resource-troubles.ts';
+import { storageReport } from '../storage-report.ts';
+import { awaitWhole } from './await-whole.ts';
+import { hearEnds } from './hear-ends.ts';
+import { joinCopies, moveResync, type Volume } from './link-steps.ts';
+import { type CopyOrder, isDetached, planCopies } from './plan-copies.ts';
+import { describeSides, type Ends, planConnect, planDiscard } from './plan-links.ts';
+import { repairRefused } from './repair-faults.ts';
+import type { RepairSite } from './repair-site.ts';
+
+export interface Repairs {
+  readonly plan: Plan;
+  /** Troubles against which the plan does nothing. */
+  readonly left: readonly string[];
+}
+
+/** Every repair that loses nothing. Changes nothing. Faults: those of `NodeAgent`. */
+export async function proposeRepairs(
+  reading: StorageReading,
+  wished: ReadonlyMap<string, WishedCopies>,
+  site: RepairSite,
+  signal: AbortSignal,
+): Promise<Repairs> {
+  const all = Map.groupBy(reading.replicas, ({ resource }) => resource);
+  const troubled = [...all]
+    .filter(([, parts]) => resourceTroubles(parts, reading.nodes).length > 0)
+    .map(([resource]) => volumeOf(reading, resource));
+  const endsOf = await hearEnds(
+    site,
+    troubled.flatMap(({ nodes }) => nodes),
+    signal,
+  );
+  const { orders, short } = planCopies(reading, wished);
+  const mended = new Map<string, Plan>();
+  for (const resource of all.keys()) {
+    const steps = [
+      ...troubled
+        .filter((one) => one.resource === resource)
+        .flatMap((volume) => linkSteps(volume, endsOf(resource), site)),
+      ...orders.filter((one) => one.resource === resource).map((order) => copyStep(order, site)),
+    ].map((step, at, own) => ({ ...step, after: own.slice(0, at).map(({ id }) => id) }));
+    if (steps.length > 0)
+      mended.set(resource, [
+        ...steps,
+        awaitWhole(
+          resource,
+          site,
+          steps.map(({ id }) => id),
+        ),
+      ]);
+  }
+  const left = storageReport(reading)
+    .filter(({ kind, name }) => kind !== 'volume' || !mended.has(name))
+    .flatMap(({ kind, name, node, troubles }) =>
+      troubles.slice(0, 1).map((why) => `${kind} ${name}${kind === 'pool' ? ` of ${node}` : ''}: ${why}`),
+    );
+  return { plan: [...mended.values()].flat(), left: [...new Set([...left, ...short])] };
+}
+
+/** The end of a split brain, in which the copy on `victim` gives way. Changes nothing. Fault `agent/repair-refused`. */
+export async function proposeDiscard(
+  reading: StorageReading,
+  { resource, victim }: { readonly resource: string; readonly victim: string },
+  site: RepairSite,
+  signal: AbortSignal,
+): Promise<Plan> {
+  const volume = volumeOf(reading, resource);
+  const ends = (await hearEnds(site, volume.nodes, signal))(resource);
+  const { reasons } = planDiscard(ends, victim);
+  if (reasons.length > 0) throw repairRefused({ what: resource, reasons });
+  const step = joinCopies(volume, site, victim);
+  return [
+    { ...step, title: `${step.title} (${describeSides(ends).join('; ')})` },
+    awaitWhole(resource, site, [step.id]),
+  ];
+}
+
+const volumeOf = ({ nodes, replicas }: StorageReading, resource: string): Volume => ({
+  resource,
+  nodes: replicas
+    .filter((one) => one.resource === resource && nodeTroubles(one.node, nodes).length === 0)
+    .map(({ node }) => node),
+});
+
+function linkSteps(volume: Volume, ends: Ends, site: RepairSite): Plan {
+  if (planConnect(ends).orders.length > 0) return [joinCopies(volume, site)];
+  return [...ends]
+    .filter(([, { peers }]) => peers.some(({ isSource }) => isSource))
+    .map(([node]) => moveResync(volume, site, node));
+}
+
+function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairSite): Step {
+  // A disk that fails again is not tried over and over.
+  let wasTried = false;
+  return {
+    ...{ id: `copy/${resource}/${node}`, title, machine: node },
+    ...{ after: [], timeout: minutes(10), turn: { of: 'copy', limit: 4 } },
+    async check(_past, signal) {
+      const part = (await read(signal)).replicas.find((one) => one.resource === resource && one.node === node);
+      if (part !== undefined && !part.isDiskless && !isDetached(part)) return done;
+      return wasTried
+        ? blocked('it has no disk yet; if that is dead: docs/runbooks/dead-disk.md')
+        : todo('it has no disk');
+    },
+    async apply(_found, signal) {
+      await tell(order, signal);
+      wasTried = true;
+    },
+  };
+}

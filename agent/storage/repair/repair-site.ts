@@ -1,0 +1,21 @@
+import { type LinstorOrder, type StorageReading, tellLinstor } from '../../../cluster/index.ts';
+import type { Clock } from '../../../core/ports.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { type NodeAgent, nodeAgent } from '../../node-orders/node-agent.ts';
+import { readKnownStorage } from '../read-storage-report.ts';
+
+export interface RepairSite {
+  /** Never a list that nobody has filled. Fault `agent/no-linstor`. */
+  readonly read: (signal: AbortSignal) => Promise<StorageReading>;
+  readonly tell: (order: LinstorOrder, signal: AbortSignal) => Promise<void>;
+  readonly agent: Pick<NodeAgent, 'listen' | 'link'>;
+  readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
+}
+
+/** Joins the steps of a repair to the LINSTOR and the node agents of a rack. */
+export const repairSite = ({ cluster: { kube }, options, ports: { clock } }: OpenRack): RepairSite => ({
+  clock,
+  agent: nodeAgent(options.rackFile.spec, kube, clock),
+  tell: (order, signal) => kube((client) => tellLinstor(client, order, signal)),
+  read: (signal) => readKnownStorage(options.rackFile.spec.name, kube, signal),
+});

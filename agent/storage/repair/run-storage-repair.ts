@@ -1,0 +1,78 @@
+import { readWishedCopies } from '../../../cluster/index.ts';
+import type { ExitCode } from '../../../core/fault.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import { noCluster } from '../../../rack/access/cluster-access.ts';
+import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import { giveUpPool } from './give-up-pool.ts';
+import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
+import { notMended } from './repair-faults.ts';
+import { repairSite } from './repair-site.ts';
+
+export interface StorageRepair {
+  readonly approval: Approval;
+  /** At most one of the two; then nothing else is repaired. */
+  readonly discard?: readonly [machine: string, volume: string] | undefined;
+  readonly giveUp?: readonly [machine: string, pool: string] | undefined;
+}
+
+/** Mends the volumes of LINSTOR. Data are given up only where they are named, and their machine's name is typed. Never throws. */
+export const runStorageRepair = (options: RackOptions & StorageRepair, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack(options, ports, storageRepair);
+
+export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): RackJob => ({
+  async steps({ memory, options }) {
+    if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
+    return [];
+  },
+  async work(rack) {
+    const { stop, emit } = rack.options;
+    const site = repairSite(rack);
+    const reading = await site.read(stop);
+    if (giveUp !== undefined) {
+      const [node, pool] = giveUp;
+      const plan = giveUpPool({ node, pool }, reading, site);
+      return offer(rack, approval, {
+        plan,
+        losing: [node],
+        done: `${node} has no pool ${pool} any more`,
+        next: `rackwright storage wipe --machine ${node}`,
+      });
+    }
+    if (discard !== undefined) {
+      const [victim, resource] = discard;
+      const plan = await proposeDiscard(reading, { resource, victim }, site, stop);
+      return offer(rack, approval, { plan, losing: [victim], done: `all copies of ${resource} are equal again` });
+    }
+    const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
+    const { plan, left } = await proposeRepairs(reading, wished, site, stop);
+    for (const trouble of left) emit({ type: 'plan.doubted', reason: `Not mended by this: ${trouble}.` });
+    const outcome = await offer(rack, approval, { plan, losing: [], done: 'the volumes of the plan are whole again' });
+    if (left.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw notMended({ troubles: left });
+    return outcome;
+  },
+});
+
+interface Offer {
+  readonly plan: Plan;
+  /** Machines whose data are given up. */
+  readonly losing: readonly string[];
+  readonly done: string;
+  readonly next?: string;
+}
+
+async function offer(rack: OpenRack, approval: Approval, { plan, losing, ...end }: Offer) {
+  const { spec } = rack.options.rackFile;
+  const machines = spec.machines.filter(
+    ({ name }) => losing.includes(name) || plan.some(({ machine }) => machine === name),
+  );
+  const view = await viewPlan(
+    { spec: { ...spec, machines }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
+    plan,
+  );
+  const ask = () => askApproval(view, losing, approval, 'gives up data of volumes on');
+  return runProposal(rack, { ...end, view, ask, assumed: 'flags', plan: () => plan });
+}

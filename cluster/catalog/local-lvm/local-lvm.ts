@@ -1,0 +1,38 @@
+import { groupOf } from '../../../core/rack-spec/pools-of.ts';
+import type { Component } from '../component.ts';
+import { localClass } from '../storage/local-class.ts';
+
+export const localLvm: Component = {
+  id: 'local-lvm',
+  title: 'OpenEBS Local PV LVM',
+  purpose: 'volumes on one node in pools of LVM, without LINSTOR',
+  license: 'Apache-2.0',
+  chart: { repository: 'https://openebs.github.io/lvm-localpv', name: 'lvm-localpv', version: '1.5.0' },
+  namespace: { name: 'local-lvm', privileged: true },
+  values: () => ({
+    analytics: { enabled: false },
+    crds: { csi: { volumeSnapshots: { enabled: false } } },
+    // It would count what is free beside a thin pool, which is nothing.
+    storageCapacity: false,
+  }),
+  objects: ({ pools }) =>
+    pools
+      .filter(({ isLocal, kind }) => isLocal && kind !== 'zfs')
+      .map((pool) =>
+        localClass(pool, 'local.csi.openebs.io', {
+          storage: 'lvm',
+          volgroup: groupOf('local', pool.name),
+          thinProvision: pool.kind === 'lvm-thin' ? 'yes' : 'no',
+        }),
+      ),
+  needs: ['snapshot-controller'],
+  images: [
+    'docker.io/openebs/lvm-driver:1.5.0',
+    'registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.8.0',
+    'registry.k8s.io/sig-storage/csi-provisioner:v3.5.0',
+    'registry.k8s.io/sig-storage/csi-resizer:v1.8.0',
+    'registry.k8s.io/sig-storage/csi-snapshotter:v6.2.2',
+    'registry.k8s.io/sig-storage/snapshot-controller:v6.2.2',
+  ],
+  isKept: true,
+};

@@ -1,0 +1,33 @@
+import { groupOf } from '../../../core/rack-spec/pools-of.ts';
+import type { Component } from '../component.ts';
+import { localClass } from '../storage/local-class.ts';
+
+export const localZfs: Component = {
+  id: 'local-zfs',
+  title: 'OpenEBS Local PV ZFS',
+  purpose: 'volumes on one node in pools of ZFS, without LINSTOR',
+  license: 'Apache-2.0',
+  chart: { repository: 'https://openebs.github.io/zfs-localpv', name: 'zfs-localpv', version: '2.6.0' },
+  namespace: { name: 'local-zfs', privileged: true },
+  values: () => ({
+    analytics: { enabled: false },
+    crds: { csi: { volumeSnapshots: { enabled: false } } },
+    // Talos has no /home, and its extension puts the tools here.
+    zfsNode: { encrKeysDir: '/var/openebs/keys' },
+    zfs: { bin: '/usr/local/sbin/zfs' },
+  }),
+  objects: ({ pools }) =>
+    pools
+      .filter(({ isLocal, kind }) => isLocal && kind === 'zfs')
+      .map((pool) => localClass(pool, 'zfs.csi.openebs.io', { poolname: groupOf('local', pool.name), fstype: 'zfs' })),
+  needs: ['snapshot-controller'],
+  images: [
+    'docker.io/openebs/zfs-driver:2.6.0',
+    'registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.8.0',
+    'registry.k8s.io/sig-storage/csi-provisioner:v3.5.0',
+    'registry.k8s.io/sig-storage/csi-resizer:v1.8.0',
+    'registry.k8s.io/sig-storage/csi-snapshotter:v6.2.2',
+    'registry.k8s.io/sig-storage/snapshot-controller:v6.2.2',
+  ],
+  isKept: true,
+};

@@ -1,0 +1,21 @@
+import { usualPool } from '../../../core/rack-spec/keys/storage.ts';
+import { forPool } from '../../../core/rack-spec/pools-of.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import type { PoolFacts } from '../platform-facts.ts';
+import { storageClass } from './storage-class.ts';
+
+/** Volumes in a pool without LINSTOR. Their pods are sent only to machines that have it, once all of those are known by name. */
+export const localClass = (
+  { name, nodes, machines }: PoolFacts,
+  driver: string,
+  parameters: Readonly<Record<string, string>>,
+): KubeObject => ({
+  ...storageClass(
+    { name: forPool('local', name), driver, isDefault: name === usualPool },
+    parameters,
+    'WaitForFirstConsumer',
+  ),
+  ...(machines.length === nodes && {
+    allowedTopologies: [{ matchLabelExpressions: [{ key: 'openebs.io/nodename', values: machines }] }],
+  }),
+});

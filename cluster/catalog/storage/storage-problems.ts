@@ -1,0 +1,26 @@
+import { usualPool } from '../../../core/rack-spec/keys/storage.ts';
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Component } from '../component.ts';
+import { platformFacts } from '../platform-facts.ts';
+import type { PlatformProblem } from '../select-components.ts';
+
+/** Why the pools of a rack file would give no volumes with these components of its platform. */
+export function storageProblems(spec: RackSpec, components: readonly Component[]): readonly PlatformProblem[] {
+  const { pools, has } = platformFacts(spec, components);
+  const { driver, replicas = 0 } = spec.storage ?? {};
+  const problems: PlatformProblem[] = [];
+  const refuse = (path: string, message: string) => problems.push({ path: path.split('.'), message });
+  for (const { name, nodes } of pools.filter((pool) => pool.nodes < replicas))
+    refuse('storage.replicas', `is more than the machines that have the pool ${name}; allowed: at most ${nodes}`);
+  if (has('linstor') && pools.length > 0 && pools.every(({ name }) => name !== usualPool))
+    refuse(
+      'platform',
+      `keeps its volumes in the pool ${usualPool}, which no machine has; allowed: a pool of that name`,
+    );
+  if (driver !== 'local' || spec.platform === undefined) return problems;
+  if (has('linstor')) refuse('storage.driver', 'local leaves LINSTOR no pool; allowed: linstor under platform.without');
+  for (const id of new Set(pools.map(({ kind }) => (kind === 'zfs' ? 'local-zfs' : 'local-lvm'))))
+    if (!has(id))
+      refuse('storage.driver', `local needs somebody who makes the volumes; allowed: ${id} under platform.with`);
+  return problems;
+}

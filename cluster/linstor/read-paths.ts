@@ -1,0 +1,41 @@
+import { z } from 'zod';
+import type { KubeClient } from '../kube/kube-client.ts';
+import { findLinstor } from './find-linstor.ts';
+import { replication } from './linstor-orders.ts';
+
+export interface ReplicationPaths {
+  /** For replication, by the name of the node. */
+  readonly addresses: ReadonlyMap<string, string>;
+  /** Whether two nodes exchange their copies between those. */
+  readonly areJoined: (one: string, other: string) => boolean;
+}
+
+const nodes = z.array(
+  z.object({
+    name: z.string(),
+    net_interfaces: z.array(z.object({ name: z.string(), address: z.string() })).default([]),
+  }),
+);
+const connections = z.array(
+  z.object({ node_a: z.string(), node_b: z.string(), props: z.record(z.string(), z.string()).default({}) }),
+);
+
+/** What LINSTOR knows of the network for replication. Faults as of `readStorage`. */
+export async function readPaths(kube: KubeClient, signal?: AbortSignal): Promise<ReplicationPaths> {
+  const linstor = await findLinstor(kube, signal);
+  const [known = [], pairs = []] = await Promise.all([
+    linstor?.ask('/v1/nodes', nodes),
+    linstor?.ask('/v1/node-connections', connections),
+  ]);
+  const joined = new Set(
+    pairs
+      .filter(({ node_a, node_b, props }) =>
+        [node_a, node_b].every((node) => props[`Paths/${replication}/${node}`] === replication),
+      )
+      .flatMap(({ node_a, node_b }) => [`${node_a} ${node_b}`, `${node_b} ${node_a}`]),
+  );
+  const addresses = known.flatMap(({ name, net_interfaces }) =>
+    net_interfaces.filter((one) => one.name === replication).map(({ address }) => [name, address] as const),
+  );
+  return { addresses: new Map(addresses), areJoined: (one, other) => joined.has(`${one} ${other}`) };
+}

@@ -1,0 +1,59 @@
+import { isInSubnet } from '../../values/ipv4.ts';
+import type { PoolKind } from '../keys/storage.ts';
+import { barePool, poolsOf } from '../pools-of.ts';
+import type { RackFileSpec } from '../rack-spec.ts';
+import { classOf } from '../resolve-classes.ts';
+import type { Refuse } from './refuse.ts';
+
+/** Each pool can be made, and is of one kind wherever it is. */
+export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, refuse: Refuse): void {
+  const owners = [
+    ...Object.entries(classes).map(([name, { storage }]) => ({ storage, path: ['classes', name] })),
+    ...machines.map(({ storage }, at) => ({ storage, path: ['machines', at] })),
+  ];
+  const kinds = new Map<string, PoolKind>();
+  for (const { storage = [], path } of owners) {
+    const names = poolsOf({ storage }).map(({ name }) => name);
+    for (const [at, one] of storage.entries()) {
+      const here = [...path, 'storage', at];
+      const { name, kind, mirror } = 'disks' in one ? one : barePool([one]);
+      const elsewhere = kinds.get(name) ?? kind;
+      kinds.set(name, elsewhere);
+      if ('disks' in one && names.indexOf(name) !== names.lastIndexOf(name))
+        refuse(here, `the pool ${name} is there twice; allowed: another name, or one pool with a list of disks`);
+      else if (elsewhere !== kind)
+        refuse(here, `the pool ${name} is ${kind} here and ${elsewhere} elsewhere; allowed: one kind for a name`);
+      if (mirror && kind === 'lvm') refuse([...here, 'mirror'], 'is not made of lvm; allowed: with lvm-thin or zfs');
+      if (mirror && kind === 'lvm-thin' && nodeAgent === undefined) refuse([...here, 'mirror'], needsAgent);
+    }
+  }
+}
+
+const needsAgent = 'is set up by the node agent; allowed: with its image under nodeAgent';
+
+/** `storage` of the rack fits its machines. */
+export function checkStorageSettings(file: RackFileSpec, refuse: Refuse): void {
+  const { storage, nodeAgent } = file;
+  if (storage?.driver === 'local') {
+    if (nodeAgent === undefined) refuse(['storage', 'driver'], `local ${needsAgent}`);
+    for (const key of ['replicas', 'network'] as const)
+      if (storage[key] !== undefined)
+        refuse(['storage', key], 'has no meaning for local volumes; allowed: with driver: linstor');
+  } else if (storage?.network !== undefined) checkReplication(file, storage.network, refuse);
+}
+
+function checkReplication(file: RackFileSpec, subnet: string, refuse: Refuse): void {
+  for (const [at, entry] of file.machines.entries()) {
+    const of = classOf(file, entry);
+    if ((entry.storage ?? of?.storage ?? []).length === 0) continue;
+    const { vlans = [], links = [] } = { ...of?.network, ...entry.network };
+    const isThere = [...vlans, ...links].some(
+      ({ dhcp, address = '' }) => dhcp === true || isInSubnet(address.split('/')[0] ?? '', subnet),
+    );
+    if (!isThere)
+      refuse(
+        ['machines', at],
+        `has a pool and no address in storage.network; allowed: one of ${subnet}, or dhcp, under network.vlans or network.links`,
+      );
+  }
+}

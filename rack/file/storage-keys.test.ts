@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { platformLayers } from '../../cluster/index.ts';
+import { checkPatches, kernelModules } from '../../talos/index.ts';
+import { rack } from './bad-rack-files.fixture.ts';
+import { parseRackFile } from './parse-rack-file.ts';
+import { withPlatformPatches } from './platform-patches.ts';
+
+const agent = 'nodeAgent: registry.lab/agent:1\n';
+const disks = 'disks: { model: X }';
+
+/** The pools of cp-1 stand on line 21. */
+function parse(
+  pools: string,
+  more = '',
+  { version = 'v1.13.9', extensions = 'siderolabs/drbd, siderolabs/zfs', others = pools } = {},
+) {
+  const text = rack
+    .replace(
+      'v1.13.9',
+      `${version}\n  schematic: { customization: { systemExtensions: { officialExtensions: [${extensions}] } } }`,
+    )
+    .replace('10.0.0.11', `10.0.0.11\n    storage: [${pools}]`)
+    .replace('10.0.0.12', `10.0.0.12\n    storage: [${others}]`);
+  return withPlatformPatches(parseRackFile('rack.yaml', text + more).spec);
+}
+
+describe('pools in a rack file', () => {
+  const both = `{ ${disks}, mirror: true }, { name: bulk, kind: zfs, disks: [{ serial: A }, { serial: B }] }`;
+
+  it('keep an install off all their disks', () => {
+    expect(parse(both, agent).machines[0]?.disk.except).toEqual([{ model: 'X' }, { serial: 'A' }, { serial: 'B' }]);
+  });
+
+  it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.5', 'v1.15.0'])(
+    'bring modules and a filter for LVM that Talos %s takes',
+    (version) => {
+      const spec = parse(both, agent, { version });
+      expect(checkPatches(spec, spec.machines[0]!)).toEqual([]);
+      expect(kernelModules(spec, spec.machines[0]!)).toEqual([
+        'drbd',
+        'drbd_transport_tcp',
+        'dm-thin-pool',
+        'dm-raid',
+        'zfs',
+      ]);
+      expect(JSON.stringify(spec.patches)).toContain('r|^/dev/drbd.*|');
+    },
+  );
+
+  it('need no DRBD when they are local', () => {
+    const spec = parse(`{ ${disks} }`, `${agent}storage: { driver: local }`, { extensions: 'siderolabs/zfs' });
+    expect(kernelModules(spec, spec.machines[0]!)).toEqual(['dm-thin-pool']);
+  });
+
+  it('have classes with as many copies as are wished', () => {
+    const objects = platformLayers(
+      parse(both, `${agent}storage: { replicas: 1 }\nplatform: { profile: minimal }`),
+    ).flatMap((layer) => layer.objects);
+    expect(objects.find(({ metadata }) => metadata.name === 'replicated-bulk')).toMatchObject({
+      parameters: { 'linstor.csi.linbit.com/storagePool': 'bulk', 'linstor.csi.linbit.com/autoPlace': '1' },
+    });
+  });
+
+  it.each<[RegExp, ...Parameters<typeof parse>]>([
+    [/line 21.*storage\[0\]\.kind: not known; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
+    [/storage\[0\]\.disks\.modell: unknown key/, '{ disks: { modell: X } }'],
+    [/storage\[0\]\.disks: is missing/, '{ name: fast }'],
+    [/storage\[0\]\.serial: must be a string/, '{ serial: 7 }'],
+    [/storage\[1\]: the pool data is there twice/, `{ serial: A }, { ${disks} }`],
+    [/machines\[1\].*lvm-thin here and zfs elsewhere/, `{ kind: zfs, ${disks} }`, '', { others: '{ serial: A }' }],
+    [/mirror: is not made of lvm/, `{ kind: lvm, mirror: true, ${disks} }`],
+    [/mirror: is set up by the node agent/, both],
+    [/lacks the extension siderolabs\/zfs/, both, agent, { extensions: 'siderolabs/drbd' }],
+    [/storage\.replicas: .*at most 2/, '{ serial: A }', 'storage: { replicas: 3 }'],
+    [/no address in storage\.network/, '{ serial: A }', 'storage: { network: 10.40.0.0/24 }'],
+    [/replicas: has no meaning/, both, `${agent}storage: { driver: local, replicas: 2 }`],
+    [
+      /linstor under platform\.without[^]*local-lvm[^]*local-zfs/,
+      both,
+      `${agent}storage: { driver: local }\nplatform: { profile: minimal }`,
+    ],
+    [/the pool data, which no machine has/, `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
+  ])('are refused with %s', (words, ...file) => {
+    expect(() => parse(...file)).toThrow(words);
+  });
+});

@@ -1,0 +1,43 @@
+import { carryOut } from '../../agent/node/carry-out.ts';
+import type { NodeWorld } from '../../agent/node/node-world.ts';
+import { digList, digText, type KubeClient, type KubeObject } from '../../cluster/index.ts';
+import type { SimLinstor } from '../lab/linstor/sim-linstor.ts';
+
+/** A Kubernetes of these objects whose pods end at once: the node agent runs in the world of its node, and a reader reads what was written. */
+export function storageCluster(
+  objects: KubeObject[],
+  linstor: SimLinstor,
+  worldOf: (node: string) => NodeWorld,
+): KubeClient {
+  const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
+  const ask = (method: string, path: string, body = {}) => {
+    const said = linstor.answer(method, path.slice(1), JSON.stringify(body));
+    if (said === undefined) throw new Error(`LINSTOR has no ${method} ${path}`);
+    return { isAccepted: said.status < 300, answer: JSON.parse(JSON.stringify(said.answer)) as unknown };
+  };
+  const client: Partial<KubeClient> = {
+    list: async (_version, kind) => objects.filter((one) => one.kind === kind),
+    get: async (_version, kind, name) => find(kind, name),
+    async apply(object) {
+      const { kind, metadata } = object;
+      if (kind === 'Pod' && find(kind, metadata.name) !== undefined)
+        throw new Error(`${metadata.name} cannot be changed`);
+      const made = { ...object, metadata: { ...metadata, uid: metadata.name }, status: { phase: 'Succeeded' } };
+      objects.push(made);
+      return made;
+    },
+    async delete(_version, kind, name) {
+      const found = find(kind, name);
+      if (found !== undefined) objects.splice(objects.indexOf(found), 1);
+    },
+    async readLog(name) {
+      const pod = find('Pod', name);
+      const [order] = digList(digList(pod, 'spec', 'containers')[0], 'args');
+      if (typeof order !== 'string') return name.replace('reader', 'writer');
+      return JSON.stringify(await carryOut(worldOf(digText(pod, 'spec', 'nodeName') ?? ''), order));
+    },
+    askService: async ({ path }) => ask('GET', path).answer,
+    sendToService: async ({ path }, { method = 'POST', body }) => ask(method, path, body),
+  };
+  return client as KubeClient;
+}

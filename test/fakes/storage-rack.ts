@@ -1,0 +1,146 @@
+import type { StorageApplyOptions } from '../../agent/storage/pools/run-storage-apply.ts';
+import { type KubeClient, type KubeObject, platformLayers } from '../../cluster/index.ts';
+import type { Emit } from '../../core/event.ts';
+import { faultFrom } from '../../core/fault.ts';
+import { Journal } from '../../core/journal/journal.ts';
+import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
+import { runPlan } from '../../core/plan/run-plan.ts';
+import type { Plan } from '../../core/plan/step.ts';
+import { rackSpecSchema } from '../../core/rack-spec/check-rack-spec.ts';
+import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { seconds } from '../../core/values/millis.ts';
+import type { OpenRack } from '../../rack/run/open-rack.ts';
+import type { RackJob } from '../../rack/run/run-on-rack.ts';
+import { rackWith } from '../catalog/rack-with.ts';
+import { SimDisk } from '../lab/disk/sim-disk.ts';
+import { SimLinstor } from '../lab/linstor/sim-linstor.ts';
+import { nodePrograms } from '../lab/node/node-programs.ts';
+import { MemoryFiles } from './memory-files.ts';
+import { storageCluster } from './storage-cluster.ts';
+import { VirtualClock } from './virtual-clock.ts';
+
+/** An empty disk of 1 TB at `/dev/NAME`, whose serial is its name, and whose model is the first letter of that. */
+export const emptyDisk = (name: string, sizeBytes = 10n ** 12n): SimDisk =>
+  new SimDisk({
+    name,
+    path: `/dev/${name}`,
+    serial: name,
+    model: name.charAt(0),
+    sizeBytes,
+    transport: 'nvme',
+    rotational: false,
+    signatures: [],
+  });
+
+interface Wish {
+  /** `storage` of the one class, and of the rack. */
+  readonly pools: readonly object[];
+  readonly storage?: { readonly driver?: string; readonly network?: string; readonly replicas?: number };
+  readonly nodes?: number;
+  readonly disks?: readonly string[];
+}
+
+/** Installed machines n1, n2 … in this process and in virtual time, for the jobs of `rackwright storage`. */
+export class StorageRack {
+  readonly linstor: SimLinstor;
+  readonly client: KubeClient;
+  readonly clock = new VirtualClock();
+  readonly events: Parameters<Emit>[0][] = [];
+  spec: RackSpec;
+  readonly #machines: readonly { name: string; disks: SimDisk[] }[];
+  readonly #files = new MemoryFiles();
+
+  constructor(wish: Wish) {
+    const { disks = ['a1', 'a2', 'b1', 'b2'] } = wish;
+    this.spec = specOf(wish);
+    this.#machines = this.spec.machines.map(({ name }) => ({ name, disks: disks.map((one) => emptyDisk(one)) }));
+    const nodes = new Map(this.spec.machines.map((entry) => [entry.name, nodeOf(entry)]));
+    this.linstor = new SimLinstor(this.#machines, {
+      all: () => [...nodes.values()],
+      find: (_v, _k, name) => nodes.get(name),
+    });
+    const drivers =
+      wish.storage?.driver === 'local'
+        ? [running('DaemonSet', 'openebs/lvm-driver')]
+        : ['Service', 'Deployment'].map((kind) => running(kind, 'linstor-controller'));
+    const classes = platformLayers(this.spec)
+      .flatMap(({ objects }) => objects)
+      .filter(({ kind }) => kind === 'StorageClass');
+    this.client = storageCluster([...nodes.values(), ...drivers, ...classes], this.linstor, (node) =>
+      nodePrograms(this.disksOf(node)),
+    );
+  }
+
+  disksOf(node: string): SimDisk[] {
+    return this.#machines.find(({ name }) => name === node)?.disks ?? [];
+  }
+
+  /** The operator writes another rack file. */
+  rewrite(wish: Wish): void {
+    this.spec = specOf(wish);
+  }
+
+  /** With `--yes`. Gives `done`, `shown` when there was nothing to do, or code and title of its fault. */
+  async run(job: (options: StorageApplyOptions) => RackJob, ...confirm: string[]): Promise<string> {
+    const { clock, spec } = this;
+    const journal = await Journal.open('/journal', { files: this.#files, clock });
+    const signals = { pause: new AbortController().signal, stop: new AbortController().signal };
+    const emit: Emit = (event) => void this.events.push(event);
+    const seen = new Map(
+      spec.machines.map((entry) => [entry.name, { macs: [entry.mac], talos: this.#observe(entry) }]),
+    );
+    const look = async (address: string) =>
+      spec.machines.filter((one) => one.address === address).map((one) => this.#observe(one))[0];
+    const rack = {
+      ...{ journal, ports: { clock }, options: { rackFile: { spec }, emit, ...signals } },
+      memory: { installOf: () => ({ isBegun: true }) },
+      cluster: { kube: (use: (kube: KubeClient) => unknown) => use(this.client) },
+      watch: { rack: () => ({ machines: seen }), look },
+      orders: { standing: () => ({ locked: new Map() }), now: async () => ({ locked: new Map() }) },
+      execute: (plan: Plan) => runPlan({ ...{ plan, journal, clock, emit, pollEvery: seconds(2) }, ...signals }),
+    } as unknown as OpenRack;
+    const options = { only: [], approval: { yes: true, confirm, ask: async () => 'no' }, answerTimeout: seconds(300) };
+    const outcome = await job(options as unknown as StorageApplyOptions)
+      .work(rack)
+      .catch((thrown: unknown) => ({ kind: 'failed' as const, faults: [faultFrom(thrown)] }));
+    return outcome.kind === 'failed'
+      ? outcome.faults.map(({ code, message }) => `${code}: ${message}`).join('\n')
+      : outcome.kind;
+  }
+
+  #observe({ name, address, mac }: MachineSpec) {
+    return {
+      ...{ ...inMaintenance, mode: 'configured', address, systemDisk: 'system' },
+      links: [{ name: 'eth0', mac, isUp: true, isPhysical: true }],
+      addresses: [address, address.replace('10.0.', '10.40.')].map((one) => ({ link: 'eth0', cidr: `${one}/24` })),
+      disks: this.disksOf(name).map(({ hardware, signatures }) => ({
+        ...hardware,
+        wwid: `${name}.${hardware.name}`,
+        readOnly: false,
+        signatures: signatures.map((one) => one.name),
+      })),
+    };
+  }
+}
+
+const specOf = ({ pools, storage, nodes = 3 }: Wish): RackSpec =>
+  rackSpecSchema.parse({
+    ...rackWith(storage?.driver === 'local' ? { without: ['linstor'], with: ['local-lvm', 'local-zfs'] } : {}),
+    storage,
+    nodeAgent: 'registry.lab/node-agent:1',
+    classes: { store: { disk: { serial: 'system' }, storage: pools, network: { vlans: [{ id: 40, dhcp: true }] } } },
+    machines: Array.from({ length: nodes }, (_, at) => ({
+      ...{ name: `n${at + 1}`, class: 'store', role: at === 0 ? 'controlplane' : 'worker' },
+      ...{ mac: `52:54:00:00:00:${(at + 16).toString(16)}`, address: `10.0.0.${at + 11}` },
+    })),
+  });
+
+const nodeOf = ({ name, address }: MachineSpec): KubeObject => ({
+  ...{ apiVersion: 'v1', kind: 'Node', metadata: { name } },
+  status: { addresses: [{ type: 'InternalIP', address }], conditions: [{ type: 'Ready', status: 'True' }] },
+});
+
+const running = (kind: string, name: string): KubeObject => ({
+  ...{ apiVersion: 'v1', kind, metadata: { name } },
+  spec: { template: { spec: { containers: [{ image: name }] } } },
+});

@@ -1,0 +1,31 @@
+import type { SimDisk } from '../disk/sim-disk.ts';
+
+/** What the programs that make and change pools do to simulated disks, and print. test/kernel runs the real ones. */
+export function runPoolProgram(disks: readonly SimDisk[], [program = '', ...all]: readonly string[]): string {
+  const args = all[0] === '--config' ? all.slice(2) : all;
+  const named = disks.filter(({ hardware }) => args.includes(hardware.path));
+  if (program.endsWith('zpool')) return runZpool(disks, named, args);
+  const [first = '', second = ''] = args;
+  const [last, volume] = (args.at(-1) ?? '').split('/');
+  const members = disks.filter(({ group }) => group === (program.startsWith('vg') ? first : last));
+  const layout = members[0]?.layout ?? {};
+  if (program === 'vgcreate' || program === 'vgextend') for (const disk of named) disk.joinGroup(first, layout);
+  if (program === 'pvremove') for (const disk of named) disk.erase();
+  for (const disk of members) {
+    if (program === 'vgrename') disk.group = second;
+    if (args.includes('raid1')) disk.layout = { ...layout, isMirror: true };
+    if (args.includes('--thin') || args.includes('thin-pool')) disk.layout = { ...layout, thinPool: volume };
+  }
+  const { thinPool, isMirror } = layout;
+  if (program !== 'lvs' || thinPool === undefined) return '';
+  const type = isMirror ? 'raid1' : 'linear';
+  return `  ${thinPool}:thin-pool:\n  [${thinPool}_tdata]:${type}:\n  [${thinPool}_tmeta]:${type}:`;
+}
+
+function runZpool(disks: readonly SimDisk[], named: readonly SimDisk[], args: readonly string[]): string {
+  const name = args.find((word) => word.includes('_')) ?? '';
+  if (args[0] === 'create') for (const disk of named) disk.joinZpool(name, args.includes('mirror'));
+  if (args[0] === 'list') return [...new Set(disks.flatMap(({ layout }) => layout.zpool ?? []))].join('\n');
+  const isMirror = disks.some(({ layout }) => layout.zpool === name && layout.isMirror);
+  return ` state: ONLINE\n${isMirror ? '\t  mirror-0  ONLINE' : ''}`;
+}
