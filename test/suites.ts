@@ -99,6 +99,7 @@ export const suites: readonly Suite[] = [
       file('/usr/lib/systemd/boot/efi/systemd-bootx64.efi', 'systemd-boot-efi'),
       { what: 'sushy-tools', from: 'PyPI', isThere: () => pythonWith('sushy_tools') !== undefined },
       { what: 'moto[server]', from: 'PyPI', isThere: () => pythonWith('moto.server') !== undefined },
+      { what: 'python-linstor', from: 'PyPI', isThere: () => pythonWith('linstor') !== undefined },
       binary('zsh', 'zsh'),
       binary('fish', 'fish'),
       ...signers(),
