@@ -128,7 +128,7 @@ export const suites: readonly Suite[] = [
     proves:
       'the node agent beside real LVM, md, LUKS, SMART and DRBD, on the kernel of a guest whose root is its image',
     when: 'all',
-    takesSeconds: 140,
+    takesSeconds: 300,
     limitMinutes: 15,
     needs: [
       binary('qemu-system-x86_64', 'qemu-system-x86'),
