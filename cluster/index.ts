@@ -11,6 +11,7 @@ export { type LayerState, readPlatform } from './delivery/read-platform.ts';
 export { renderTree } from './delivery/render-tree.ts';
 export type { TreeFile } from './delivery/tree-file.ts';
 export { type EtcdSnapshot, readEtcdSnapshot } from './etcd-snapshot/read-etcd-snapshot.ts';
+export { snapshotOfDatabase } from './etcd-snapshot/snapshot-of-database.ts';
 export { arrangeFlux, type FluxArrangement } from './flux/arrange-flux.ts';
 export { fluxObjects, revisionOf } from './flux/flux-objects.ts';
 export { type FluxProgress, fluxProgress } from './flux/flux-progress.ts';
@@ -32,6 +33,7 @@ export {
   readiness,
 } from './kube/readiness.ts';
 export { type PodEnd, runPod } from './kube/run-pod.ts';
+export { compareVolumes, readKnownVolumes } from './linstor/compare-volumes.ts';
 export { findLinstor, tellLinstor } from './linstor/find-linstor.ts';
 export { findVolumeClass, type VolumeClass } from './linstor/find-volume-class.ts';
 export { type LinstorOrder, linstorOrders, providers } from './linstor/linstor-orders.ts';

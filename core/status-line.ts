@@ -6,7 +6,16 @@ export const severities = ['critical', 'warning', 'notice', 'ok'] as const;
 export type Severity = (typeof severities)[number];
 
 /** The parts of a cluster, in the order in which one stands on the other. */
-export const clusterParts = ['etcd', 'machines', 'kubernetes', 'flux', 'certificates', 'backups', 'journal'] as const;
+export const clusterParts = [
+  'etcd',
+  'machines',
+  'kubernetes',
+  'storage',
+  'flux',
+  'certificates',
+  'backups',
+  'journal',
+] as const;
 export type ClusterPart = (typeof clusterParts)[number];
 
 /** One line of `rackwright status`: a stable shape, which `-o json` prints. */

@@ -5,6 +5,7 @@ export { type RotatedAuthority, type Trust, trustIn, withTrust } from './change/
 export { digestConfig, placeOf } from './change/digest-config.ts';
 export { imagesIn, type PartImages, versionOfImage, withImages } from './change/part-images.ts';
 export { type KubernetesChange, type WantedConfig, wantConfig } from './change/want-config.ts';
+export { withTimeServers } from './change/with-time-servers.ts';
 export { LineSplitter } from './client/line-splitter.ts';
 export type { CosiResource, ResourceKind } from './client/resources/cosi-resource.ts';
 export { resourceKinds } from './client/resources/resource-kinds.ts';
@@ -40,6 +41,7 @@ export {
 export { encodePem } from './keys/certificates/pem-base64.ts';
 export { certificateUnreadable } from './keys/certificates/pki-faults.ts';
 export { checkTalosKeys } from './keys/check-talos-keys.ts';
+export { isKubeconfigOf } from './keys/client-files/is-kubeconfig-of.ts';
 export { mergeKubeconfig } from './keys/client-files/merge-kubeconfig.ts';
 export { mergeTalosconfig } from './keys/client-files/merge-talosconfig.ts';
 export { parseKubeconfig } from './keys/client-files/parse-kubeconfig.ts';

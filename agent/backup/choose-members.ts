@@ -1,6 +1,7 @@
-import { type Fault, faultFrom } from '../../core/fault.ts';
+import { defineFault, type Fault, faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { TalosClient } from '../../talos/index.ts';
+import { corruptMembers } from '../mend-member/corrupt-members.ts';
 
 /** Asks one machine over the Talos API. */
 export type AskMember = <T>(
@@ -13,6 +14,14 @@ export interface SnapshotSource {
   /** It has a vote, knows its leader and reports no error. A member that was left alone answers, too, and may lack the last writes. */
   readonly isHealthy: boolean;
 }
+
+const isCorrupt = defineFault<{ name: string }>('agent/member-corrupt', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name }) => `etcd on ${name} has other data than the other members`,
+  state: () => 'No backup was taken of them.',
+  remedy: () => 'Run rackwright recover.',
+});
 
 /**
  * The control planes that can give a snapshot, the best first: the healthy ones, and of others the one that has applied most. When
@@ -29,6 +38,7 @@ export async function chooseMembers(
       try {
         const status = await ask(entry, (client) => client.etcdStatus({ signal }));
         const isHealthy = status.leader !== undefined && status.errors.length === 0 && !status.isLearner;
+        if (corruptMembers(status.errors).includes(status.memberId)) throw isCorrupt({ name: entry.name });
         return [{ entry, isHealthy, isLearner: status.isLearner, applied: status.raftAppliedIndex }];
       } catch (thrown) {
         faults.push(faultFrom(thrown));

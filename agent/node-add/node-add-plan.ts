@@ -19,7 +19,11 @@ const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly Mac
     joining: controlPlanes.filter((entry) => added.includes(entry)),
     /** All of these are well; `what` is not started otherwise. */
     health: (known: readonly MachineSpec[], what: string) =>
-      etcdHealthGate({ what, ask: (signal) => etcdCluster(known, signal), clock: machine(known[0]?.name ?? '').clock }),
+      etcdHealthGate({
+        what,
+        ask: (signal) => etcdCluster(known, signal),
+        clock: machine(controlPlanes[0]?.name ?? '').clock,
+      }),
   };
 };
 

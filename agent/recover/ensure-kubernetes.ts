@@ -1,6 +1,7 @@
 import { faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
+import { findServing } from '../reboot/beside-vip.ts';
 import { byHand } from './cases/by-hand.ts';
 
 /**
@@ -20,10 +21,7 @@ export async function ensureKubernetes(
       says: `The kubeconfig does not open Kubernetes: ${why}`,
       remedy: 'rackwright kubeconfig makes a new one, without asking a machine.',
     });
-  const ready = await Promise.all(
-    controlPlanes.map((entry) => kubeAt(entry, (client) => client.readyz(signal)).catch(() => false)),
-  );
-  const serving = controlPlanes.filter((_, at) => ready[at]).map(({ name }) => name);
+  const serving = (await findServing({ kubeAt }, controlPlanes, signal)).map(({ name }) => name);
   throw byHand(
     serving.length > 0
       ? {

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import type { NodeFacts } from '../status/cluster-facts.ts';
 import {
@@ -14,7 +15,7 @@ import {
   well,
 } from '../status/testing/well-cluster.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
-import { findCases } from './recovery-cases.ts';
+import { findCases, recoveryKinds } from './recovery-cases.ts';
 
 const without3 = [1, 2].map((id) => ({ etcd: { ...voice(id), members: members.slice(0, 2) } }));
 const removed = { name: 'cp-3', macs: ['3c:ec:ef:00:00:03'], at: '2026-12-17T03:00:00.000Z', isReplaced: false };
@@ -65,9 +66,57 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     { machines: machines({}, { talos: { ...running, stage: 'maintenance' }, etcd: silent }) },
     ['config-lost cp-2'],
   ],
-  ['nobody answers', { machines: machines().map((one) => ({ ...one, ...off })) }, ['rack-silent']],
+  ['nobody answers', { machines: machines().map((one) => ({ ...one, ...off })) }, ['rack-silent', 'quorum-lost']],
   ['a control plane has left etcd', { machines: machines(...without3, { etcd: silent }) }, ['etcd-left cp-3']],
-  ['all choose a leader', { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) }, []],
+  [
+    'all choose a leader',
+    { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) },
+    ['etcd-cut-off cp-1'],
+  ],
+  [
+    'etcd is full and corrupt',
+    {
+      machines: machines({ etcd: { ...voice(1), errors: ['memberID:1 alarm:NOSPACE ', 'memberID:2 alarm:CORRUPT '] } }),
+    },
+    ['etcd-corrupt cp-2'],
+  ],
+  ['one is cut off', { machines: machines({}, { etcd: leaderless(2) }) }, ['etcd-cut-off cp-2']],
+  ['the etcd of one does not start', { machines: machines({}, { etcd: silent }) }, ['etcd-member-stuck cp-2']],
+  [
+    'a learner never started',
+    { machines: machines({ etcd: { ...voice(1), members: [...members, { id: 4n, hostname: '', isLearner: true }] } }) },
+    ['etcd-member-stuck'],
+  ],
+  [
+    'etcd cannot tell who is corrupt',
+    { machines: machines({ etcd: { ...voice(1), errors: ['alarm:CORRUPT '] } }) },
+    ['etcd-corrupt'],
+  ],
+  [
+    'two are called corrupt',
+    { machines: machines({ etcd: { ...voice(1), errors: [2, 3].map((id) => `memberID:${id} alarm:CORRUPT `) } }) },
+    ['etcd-corrupt'],
+  ],
+  [
+    'a restore has told a machine to begin, whose data are new',
+    { machines: machines({ etcd: silent }, off, off), restore: 'told' },
+    ['restore-unfinished'],
+  ],
+  [
+    'one that we have told to boot is silent',
+    { machines: machines({}, off), rebooting: ['cp-2'] },
+    ['reboot-unfinished cp-2', 'control-plane-dead cp-2'],
+  ],
+  [
+    'one that was given up runs again',
+    {
+      machines: machines(...without3, { etcd: silent }),
+      memory: { ...memory, installed: new Set(), removed: [removed] },
+    },
+    ['control-plane-missing cp-3'],
+  ],
+  ['an install was broken off', { installing: ['node-1'] }, ['half-installed node-1']],
+  ['a disk was slow twice', { slowSyncs: new Map([['cp-1', ['2s', '3s']]]) }, []],
   [
     'a control plane was taken out',
     { machines: machines(...without3, off), memory: { ...memory, removed: [removed] } },
@@ -87,6 +136,19 @@ describe('findCases', () => {
   it.each(cases)('when %s', (_when, change, expected) => {
     const found = findCases({ ...well, ...change });
     expect(found.map(({ row, finding }) => [row.kind, finding.machine].join(' ').trim())).toEqual(expected);
+  });
+
+  it('gives the case that is asked for, but no restore before a control plane that only waits for the time', () => {
+    const kinds = (change: Partial<RecoveryFacts>, kind: string) =>
+      findCases({ ...well, ...change }, kind).map(({ row }) => row.kind);
+    expect(kinds({ ...dead({}), restore: 'lives' }, 'worker-dead')).toEqual(['worker-dead']);
+    expect(kinds({ machines: machines({ etcd: leaderless(1) }, timeless, off) }, 'quorum-lost')[0]).toBe('clock-wrong');
+    expect(() => kinds({}, 'dead')).toThrow('no such case');
+  });
+
+  it('has each of its cases in the table of its page, in their order, with a runbook', async () => {
+    const rows = (await readFile('docs/recovery.md', 'utf8')).matchAll(/^\| `([a-z-]+)` .*\(runbooks\//gm);
+    expect([...rows].map(([, kind]) => kind)).toEqual(recoveryKinds);
   });
 
   it('says by what it is seen, and what may still happen', () => {

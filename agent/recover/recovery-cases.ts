@@ -1,9 +1,18 @@
-import { etcdLeft, rackSilent } from './cases/by-hand.ts';
+import { defineFault } from '../../core/fault.ts';
+import { accessEnded } from './cases/access-ended.ts';
+import { rackSilent } from './cases/by-hand.ts';
+import { clockWrong } from './cases/clock-wrong.ts';
+import { configLost, halfInstalled } from './cases/config-lost.ts';
 import { controlPlaneDead } from './cases/control-plane-dead.ts';
 import { controlPlaneMissing } from './cases/control-plane-missing.ts';
-import { etcdFull } from './cases/etcd-full.ts';
-import { clockWrong, configLost, etcdCorrupt, keysRefused } from './cases/machine-ailments.ts';
-import { quorumLost } from './cases/quorum-lost.ts';
+import { etcdCorrupt } from './cases/etcd/etcd-corrupt.ts';
+import { etcdFull } from './cases/etcd/etcd-full.ts';
+import { etcdLeft, rebootUnfinished } from './cases/etcd/etcd-left.ts';
+import { etcdCutOff, etcdMemberStuck } from './cases/etcd/etcd-member-stuck.ts';
+import { etcdSlow } from './cases/etcd/etcd-slow.ts';
+import { quorumLost, restoreUnfinished } from './cases/etcd/quorum-lost.ts';
+import { keysRefused } from './cases/keys-refused.ts';
+import { vipDoubled, vipLost } from './cases/shared-address.ts';
 import { machineBack, workerDead } from './cases/worker-dead.ts';
 import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-case.ts';
 
@@ -12,25 +21,50 @@ const recoveryCases: readonly RecoveryCase[] = [
   rackSilent,
   // Who is alive and only kept from working is brought back before anything is given up.
   keysRefused('controlplane'),
+  accessEnded,
   clockWrong('controlplane'),
   quorumLost,
+  restoreUnfinished,
   etcdCorrupt,
   etcdFull,
+  rebootUnfinished,
   controlPlaneDead,
+  configLost('controlplane'),
+  etcdCutOff,
+  etcdMemberStuck,
   controlPlaneMissing,
   etcdLeft,
+  vipDoubled,
+  vipLost,
   keysRefused('worker'),
   workerDead,
   machineBack,
   clockWrong('worker'),
-  configLost,
+  configLost('worker'),
+  halfInstalled,
+  etcdSlow,
 ];
 
-/** The cases that the facts show, in the order in which they are to be mended. */
-export const findCases = (
+export const recoveryKinds: readonly string[] = [...new Set(recoveryCases.map(({ kind }) => kind))];
+
+const noSuchCase = defineFault<{ kind: string }>('agent/no-such-case', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ kind }) => `--case ${kind}: there is no such case`,
+  state: () => 'Nothing was changed.',
+  remedy: () => `Allowed are ${recoveryKinds.join(', ')}.`,
+});
+
+/** The cases that the facts show, in the order in which they are to be mended; of one `kind` when it is given. Fault `agent/no-such-case`. */
+export function findCases(
   facts: RecoveryFacts,
-): readonly { readonly row: RecoveryCase; readonly finding: RecoveryFinding }[] =>
-  recoveryCases.flatMap((row) => {
-    const finding = row.find(facts);
-    return finding === undefined ? [] : [{ row, finding }];
-  });
+  kind?: string,
+): readonly { readonly row: RecoveryCase; readonly finding: RecoveryFinding }[] {
+  if (kind !== undefined && !recoveryKinds.includes(kind)) throw noSuchCase({ kind });
+  return recoveryCases
+    .filter((row) => kind === undefined || row.kind === kind || (kind === quorumLost.kind && row.isMisleading === true))
+    .flatMap((row) => {
+      const finding = row.find(facts);
+      return finding === undefined ? [] : [{ row, finding }];
+    });
+}

@@ -1,43 +1,73 @@
 import type { ExitCode } from '../../core/fault.ts';
+import { catalog } from '../../installer/checks/catalog.ts';
 import type { OpenRack, RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
+import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type NodeAddOptions, nodeAddSteps } from '../node-add/run-node-add.ts';
+import type { RebootWish } from '../reboot/run-reboot.ts';
+import { rebootPlan } from '../reboot/run-reboot.ts';
 import { restoreSteps } from '../restore/propose-restore.ts';
-import { readClusterFacts } from '../status/read-cluster-facts.ts';
-import { recallFacts } from '../status/recall-facts.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
+import { lookAtRack } from './looking/look-at-rack.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases } from './recovery-cases.ts';
 
+export interface RecoverOptions extends NodeAddOptions, RebootWish {
+  /** Only this case is mended; the worst when left out. */
+  readonly kind?: string | undefined;
+}
+
 /** Looks what is broken, says which case it is and by what, and mends the worst of it after its plan was approved. Never throws. */
-export const runRecover = (options: NodeAddOptions, ports: RackPorts): Promise<ExitCode> =>
-  runOnRack(options, ports, recover);
+export const runRecover = (options: RecoverOptions, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack({ ...options, ...sortOverrides(options.overrides) }, ports, recover);
 
-const recover = (options: NodeAddOptions): RackJob => ({
-  steps: async (rack) => [...nodeAddSteps(rack), ...restoreSteps(rack)],
-  async work(rack) {
-    const [first, ...others] = findCases(await look(rack));
-    if (first === undefined) {
-      await ensureKubernetes(
-        rack.cluster,
-        options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane'),
-        options.stop,
-      );
-      return { kind: 'done', what: 'nothing is to be recovered', next: 'rackwright status' };
-    }
-    const { row, finding } = first;
-    options.emit({ type: 'trouble.found', kind: row.kind, ...finding });
-    const outcome = await row.recover(rack, finding, options);
-    if (outcome.kind !== 'done' || outcome.next !== undefined || others.length === 0) return outcome;
-    return { ...outcome, what: `${outcome.what}; there is more to recover`, next: options.resumeCommand };
-  },
-});
+/** `--override` names checks of an install, and gates. */
+function sortOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrides' | 'gateOverrides'> {
+  const gateOverrides = new Map<string, string>();
+  const overrides: string[] = [];
+  for (const text of typed) {
+    const [, id, reason] = /^([^@=]+)=\s*(\S[^]*)$/.exec(text) ?? [];
+    if (id === undefined || reason === undefined || catalog.has(id)) overrides.push(text);
+    else gateOverrides.set(id, reason);
+  }
+  return { overrides, gateOverrides };
+}
 
-async function look({ cluster, options, ports }: OpenRack): Promise<RecoveryFacts> {
-  const { rackFile, stateDirectory } = options;
-  const [answers, memory] = await Promise.all([
-    readClusterFacts({ ...rackFile, cluster }, ports.clock),
-    recallFacts(`${stateDirectory}/journal.jsonl`, rackFile.spec, ports),
-  ]);
-  return { ...answers, memory };
+function recover(options: RecoverOptions): RackJob {
+  return {
+    steps: async (rack) => [
+      // No gate of an install can be overridden.
+      ...nodeAddSteps(rack).map((step) => ({ ...step, gates: [] })),
+      ...restoreSteps(rack),
+      ...controlPlanesOf(options).flatMap((entry) => rebootPlan(rack, entry)),
+    ],
+    async work(rack) {
+      const outcome = await mendWorst(rack, options, await lookAtRack(rack));
+      if (outcome.kind !== 'failed' || !outcome.faults.some(({ code }) => code === 'installer/not-silent'))
+        return outcome;
+      // While a dead machine is listened to, it may be found at another address, without its config.
+      const facts = await lookAtRack(rack);
+      return findCases(facts, options.kind)[0]?.row.kind === 'config-lost' ? mendWorst(rack, options, facts) : outcome;
+    },
+  };
+}
+
+const controlPlanesOf = ({ rackFile }: RecoverOptions) =>
+  rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
+
+async function mendWorst(rack: OpenRack, options: RecoverOptions, facts: RecoveryFacts): Promise<RunOutcome> {
+  const { kind, stop, emit, resumeCommand } = options;
+  const [first, ...others] = findCases(facts, kind);
+  if (first === undefined) {
+    if (kind === undefined) await ensureKubernetes(rack.cluster, controlPlanesOf(options), stop);
+    const what = kind === undefined ? 'nothing is to be recovered' : `nothing shows the case ${kind}`;
+    return { kind: 'done', what, next: 'rackwright status' };
+  }
+  const { row, finding } = first;
+  emit({ type: 'trouble.found', kind: row.kind, ...finding });
+  for (const other of others)
+    emit({ type: 'plan.doubted', reason: `Also seen (--case ${other.row.kind}): ${other.finding.says}.` });
+  const outcome = await row.recover(rack, finding, options, facts);
+  if (outcome.kind !== 'done' || outcome.next !== undefined || others.length === 0) return outcome;
+  return { ...outcome, what: `${outcome.what}; there may be more to recover`, next: resumeCommand };
 }

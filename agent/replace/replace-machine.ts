@@ -11,6 +11,7 @@ import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
 import { isOtherMachine, isToBeRemoved } from './judge-slot.ts';
+import { isRemoved, slotOf } from './slot-of.ts';
 
 const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
   kind: 'operator',
@@ -60,13 +61,4 @@ async function isOldThere(rack: OpenRack, entry: MachineSpec): Promise<boolean> 
   const site = removeDeadSite(rack, entry, { isKubeThere: await isKubernetesThere(rack) });
   const rest = removeDeadPlan(site).filter(({ id }) => !/^(silent|backup|claim)/.test(id));
   return (await checkPlan(rest, journal, options.stop)).open.length > 0;
-}
-
-const isRemoved = ({ memory }: OpenRack, name: string) =>
-  memory.removedMachines().some((one) => one.name === name && !one.isReplaced);
-
-function slotOf({ memory, watch }: OpenRack, entry: MachineSpec) {
-  const past = memory.installOf(entry.name);
-  const old = [...watch.rack().machines.values()].find(({ macs }) => macs.some((mac) => past.macs.includes(mac)));
-  return { entry, past, uuid: old?.uuid };
 }

@@ -5,7 +5,7 @@ import { minutes } from '../../core/values/millis.ts';
 import type { OwnEtcd } from '../../rack/access/ask-etcd.ts';
 import { type EtcdCluster, reasonNotToRemove } from '../../rack/access/etcd-cluster.ts';
 
-const quorumInDanger = defineFault<{ name: string; reason: string }>('installer/quorum-in-danger', {
+export const quorumInDanger = defineFault<{ name: string; reason: string }>('installer/quorum-in-danger', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reason }) => `${name} may not leave etcd now: ${reason}`,

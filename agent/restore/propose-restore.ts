@@ -1,92 +1,80 @@
-import { defineFault } from '../../core/fault.ts';
-import type { Plan } from '../../core/plan/step.ts';
+import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
-import { readIdentities } from '../../rack/memory/age-identities.ts';
-import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
+import { restoreStepId } from '../../rack/memory/etcd-restore.ts';
+import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
+import { proposeSteps } from '../../rack/run/propose-steps.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
-import { viewPlan } from '../../rack/run/view-plan.ts';
-import { backupSite, backupsIn } from '../backup/backup-site.ts';
 import { findFence } from '../remove-dead/fence.ts';
-import { chooseBackup, type WholeBackup } from './choose-backup.ts';
+import { isRemoved } from '../replace/slot-of.ts';
 import { restorePlan } from './restore-plan.ts';
-import { type RestoreWish, restoreSite } from './restore-site.ts';
+import { leaderlessGate, type RestoreWish, restoreSite } from './restore-site.ts';
+import type { Lives } from './sort-by-life.ts';
+import type { WholeBackup } from './source/choose-backup.ts';
+import { findSource } from './source/find-source.ts';
+import { stayLeaderless } from './stay-leaderless.ts';
 
-const nobodyLives = defineFault<{ names: readonly string[] }>('agent/no-control-plane-lives', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ names }) => `No control plane answers that etcd could begin on: ${names.join(', ')}`,
-  state: () => 'Nothing was changed.',
-  remedy: () =>
-    'Bring one of them back, at least without its data: with its disk wiped it boots from the network while this runs.',
-});
+type Survivors = Pick<RestoreWish, 'living'> & Pick<Lives, 'dead'>;
 
-const noBackup = defineFault<{ folder: string }>('agent/no-whole-backup', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ folder }) => `No member of etcd gives a snapshot, and there is no whole backup in ${folder}`,
-  state: () => 'Nothing was changed. The data of etcd are on the disks of the control planes as they were.',
-  remedy: ({ folder }) =>
-    `Bring an old control plane back: that loses nothing. Or copy a backup from elsewhere into ${folder}.`,
-});
-
-/**
- * etcd from the backup that knows most, on the control planes that live. A snapshot of whoever still answers is taken before anything is
- * asked. Faults `agent/no-control-plane-lives`, `agent/no-whole-backup`.
- */
+/** etcd from the backup that knows most, on the control planes that live. Fault `agent/no-whole-backup`. */
 export async function proposeRestore(
   rack: OpenRack,
-  { approval }: { readonly approval: Approval },
-): Promise<Proposal<'flags' | 'prompt' | 'an earlier run'>> {
-  const { memory, options, ports, watch } = rack;
-  const { rackFile, readOnly, emit, stop, stateDirectory, identityPath } = options;
-  const { spec } = rackFile;
-  const isResumed = memory.restore.isUnderWay();
-  const controlPlanes = spec.machines.filter(({ role }) => role === 'controlplane');
-  const { living, dead } = await sortByLife(rack, controlPlanes);
-  const [first, ...others] = living;
-  if (first === undefined) throw nobodyLives({ names: controlPlanes.map(({ name }) => name) });
-  const folder = backupsIn(stateDirectory);
-  const site = backupSite(
-    rack,
-    dead.map(({ name }) => name),
-  );
-  // Nobody has to be asked for a copy of what is left, and it may be the last one: as long as a member answers, there is no restore without.
-  if (!readOnly && !isResumed) {
-    if (await doesAnyAnswer(rack, living)) await site.take(stop);
-    else emit({ type: 'plan.doubted', reason: 'No member of etcd answers any more, so that none gives a snapshot.' });
-  }
-  const identities = await readIdentities(identityPath, ports.files);
-  const backup = await chooseBackup({ rack: spec.name, folder }, identities, ports);
-  if (backup === undefined && !readOnly) throw noBackup({ folder });
-  const fenced = await Promise.all(dead.map(async (entry) => ({ entry, fence: await findFence(rack, entry) })));
-  const wish = { living: [first, ...others] as const, dead: fenced, backup: backup?.path ?? '', identities };
-  const planNow = () => restorePlan(restoreSite(rack, wish));
+  { living, dead }: Survivors,
+  approval: Approval,
+): Promise<Proposal<'flags' | 'prompt'>> {
+  const { memory, options, ports } = rack;
+  const { rackFile, readOnly, emit } = options;
+  const { backup, identities } = await findSource(rack, living);
+  const fenced = await fencesOf(rack, dead);
+  const planNow = () =>
+    restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
   const plan = planNow();
-  const seen = { spec: { ...spec, machines: controlPlanes }, rack: watch.rack(), disks: new Map(), checks: [] };
-  const view = await viewPlan({ ...seen, blocked: new Map() }, plan);
   return {
-    view,
+    ...(await proposeSteps(rack, plan, {
+      machines: [...living, ...dead],
+      approval,
+      losing: { names: [rackFile.spec.name], does: 'takes back to the moment of a backup' },
+      done: `etcd lives again on ${living.map(({ name }) => name).join(', ')}, as it was ${backup?.takenAt ?? ''}`,
+    })),
     async ensureReady() {
       emit({ type: 'plan.doubted', reason: whatIsLost(backup, ports.clock.now().getTime()) });
       if (dead.length > 0) emit({ type: 'plan.doubted', reason: firstBringBack(fenced) });
-      // What nobody is asked for is listened to once, by the plan itself.
-      return isResumed ? undefined : outcomeOf(await rack.execute(plan.filter(({ id }) => id.startsWith('silent/'))));
+      // Who was given up by an earlier run is listened to once, by the plan itself.
+      const isNew = ({ id, machine = '' }: Step) => id.startsWith('silent/') && !isRemoved(rack, machine);
+      const starting = living.length > dead.length ? [stayLeaderless(leaderlessGate(rack, living), ports.clock)] : [];
+      return outcomeOf(await rack.execute([...starting, ...plan.filter(isNew)]));
     },
-    ask: async () =>
-      isResumed ? 'an earlier run' : askApproval(view, [spec.name], approval, 'takes back to the moment of a backup'),
-    assumed: 'flags',
     async plan(by) {
-      if (!isResumed && !readOnly) await memory.restore.begin(`restore of ${backup?.path ?? ''}, approved by ${by}`);
+      if (!readOnly) await memory.restore.begin(`restore of ${backup?.path ?? ''}, approved by ${by}`);
       return planNow();
     },
-    done: `etcd lives again, as it was ${backup?.takenAt ?? ''}, with ${living.length} of ${controlPlanes.length} control planes`,
     next: 'rackwright recover',
   };
 }
+
+/** What is left of a restore once a machine was told to begin with the backup: nothing is wiped any more, and no name is typed. */
+export async function proposeRestOfRestore(
+  rack: OpenRack,
+  { living, dead }: Survivors,
+  approval: Approval,
+): Promise<Proposal<'flags' | 'prompt'>> {
+  const isTold = rack.memory.restore.stage() === 'told';
+  const { backup, identities } = isTold ? await findSource(rack, []) : { backup: undefined, identities: [] };
+  const fenced = await fencesOf(
+    rack,
+    dead.filter(({ name }) => isRemoved(rack, name)),
+  );
+  const whole = restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+  const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isTold ? 0 : 1));
+  const plan = rest.map((step) => ({ ...step, after: step.after.filter((id) => rest.some((one) => one.id === id)) }));
+  const done = 'etcd lives again, and its controllers run';
+  return { ...(await proposeSteps(rack, plan, { machines: living, approval, done })), next: 'rackwright recover' };
+}
+
+const fencesOf = (rack: OpenRack, dead: readonly MachineSpec[]) =>
+  Promise.all(dead.map(async (entry) => ({ entry, fence: await findFence(rack, entry) })));
 
 /** The steps that it may come to, as far as that is known before anybody has looked. */
 export function restoreSteps(rack: OpenRack): Plan {
@@ -94,35 +82,6 @@ export function restoreSteps(rack: OpenRack): Plan {
   if (first === undefined) return [];
   return restorePlan(restoreSite(rack, { living: [first, ...others], dead: [], backup: '', identities: [] }));
 }
-
-/** Who runs from its disk and answers; who waits in maintenance mode has no data to fear, and nothing to begin with. */
-async function sortByLife({ options, watch, memory }: OpenRack, controlPlanes: readonly MachineSpec[]) {
-  const find = machineFinder({ ...options.rackFile, ...watch });
-  const modes = await Promise.all(
-    controlPlanes.map((entry) =>
-      find(entry, options.stop).then(
-        ({ mode }) => mode,
-        () => 'silent' as const,
-      ),
-    ),
-  );
-  const those = (mode: (typeof modes)[number]) => controlPlanes.filter((_, at) => modes[at] === mode);
-  // Whoever was told to begin goes on with that.
-  const isBegun = ({ name }: MachineSpec) => name === memory.restore.begunOn();
-  const living = those('configured').toSorted((one, other) => Number(isBegun(other)) - Number(isBegun(one)));
-  return { living, dead: those('silent') };
-}
-
-const doesAnyAnswer = async ({ cluster, options }: OpenRack, living: readonly MachineSpec[]): Promise<boolean> => {
-  const ask = (entry: MachineSpec) =>
-    cluster
-      .talos(entry, (client) => client.etcdStatus({ signal: options.stop }))
-      .then(
-        () => true,
-        () => false,
-      );
-  return (await Promise.all(living.map(ask))).includes(true);
-};
 
 function whatIsLost(backup: WholeBackup | undefined, now: number): string {
   if (backup === undefined)

@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../core/machines/machine.ts';
+import { minutes } from '../../core/values/millis.ts';
 import { healthySpec } from '../../installer/checks/testing/healthy-rack.ts';
+import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { type EtcdData, emptyEtcd } from './empty-etcd.ts';
 import { restoreEtcd } from './restore-etcd.ts';
 import { restorePlan } from './restore-plan.ts';
+import { leaderlessGate } from './restore-site.ts';
+import { stayLeaderless } from './stay-leaderless.ts';
 
 const [cp1, cp2, cp3] = healthySpec.machines as readonly [never, never, never];
 const { signal } = new AbortController();
@@ -25,6 +29,7 @@ describe('restorePlan', () => {
         },
       ],
       gates: [],
+      compared: { id: '', title: '', check: fail },
       empty: { find: fail, dataOf: fail, wipe: fail },
       restore: { askEtcd: fail, begin: fail },
       etcdCluster: fail,
@@ -36,8 +41,10 @@ describe('restorePlan', () => {
       'empty-etcd/cp-3 < quarantine/cp-2',
       'empty-etcd/cp-1 < quarantine/cp-2 < empty-etcd/cp-3',
       'restore-etcd < empty-etcd/cp-1',
+      'hold-controllers < restore-etcd',
       'join-etcd/cp-3 < restore-etcd',
       'kubernetes-api < restore-etcd < join-etcd/cp-3',
+      'release-controllers < hold-controllers < kubernetes-api',
     ]);
   });
 });
@@ -70,5 +77,19 @@ describe('restoreEtcd', () => {
     const told = (machine: string) => step.check({ uncertain: true, confirmed: false, memory: { machine } }, signal);
     await expect(told('cp-3')).rejects.toMatchObject({ code: 'agent/restore-begun-elsewhere', exitCode: 3 });
     expect(await told('cp-1')).toMatchObject({ kind: 'todo', untouched: true });
+  });
+});
+
+describe('stayLeaderless', () => {
+  it('waits for three minutes, and ends the restore when a member knows a leader', async () => {
+    const clock = new VirtualClock();
+    const status: { leader?: bigint } = {};
+    const rack = { cluster: { talos: async () => status } } as unknown as OpenRack;
+    const step = stayLeaderless(leaderlessGate(rack, [cp1]), clock);
+    expect(await step.check(never, signal)).toMatchObject({ kind: 'blocked' });
+    await clock.sleep(minutes(3));
+    expect(await step.check(never, signal)).toEqual({ kind: 'done' });
+    status.leader = 1n;
+    await expect(step.check(never, signal)).rejects.toMatchObject({ code: 'agent/etcd-majority-back' });
   });
 });

@@ -8,6 +8,7 @@ import { joinMember } from '../node-add/join-member.ts';
 import type { Fence } from '../remove-dead/fence.ts';
 import { noteRemoved } from '../remove-dead/note-removed.ts';
 import { type ProveSilent, proveSilent } from '../remove-dead/prove-silent.ts';
+import { holdControllers, releaseControllers } from './controllers/hold-controllers.ts';
 import { type EmptyEtcd, emptyEtcd } from './empty-etcd.ts';
 import { type RestoreEtcd, restoreEtcd } from './restore-etcd.ts';
 
@@ -19,19 +20,21 @@ export interface RestoreSite {
     readonly fence?: Fence | undefined;
     readonly removed: { readonly isNoted: () => boolean; readonly note: () => Promise<void> };
   }[];
-  /** Asked right before any data are given up. */
+  /** Asked right before any data are given up, and before etcd begins anew. */
   readonly gates: readonly Gate[];
   readonly empty: Pick<EmptyEtcd, 'find' | 'dataOf' | 'wipe'>;
   readonly restore: Pick<RestoreEtcd, 'askEtcd' | 'begin'>;
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
+  /** Before LINSTOR and Flux may act on what the backup knows. */
+  readonly compared: Gate;
 }
 
 /**
  * etcd from a backup, where its majority is lost for good. Who is silent is fenced first: two of them that come back together would be
  * the old cluster again, beside the new one. The machine that begins anew gives up its data last. The others join one after another by themselves.
  */
-export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, kube }: RestoreSite): Plan {
+export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, kube, compared }: RestoreSite): Plan {
   const [first, ...others] = living;
   const silent = dead.map(({ silence }) => proveSilent(silence));
   const off = dead.flatMap(({ fence }) => fence?.step(silent.map(({ id }) => id)) ?? []);
@@ -43,12 +46,12 @@ export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, 
     emptyEtcd({ ...empty, entry, after, gates: [...stillOff, ...gates] });
   const emptied = others.map((entry) => give(entry, fenced));
   const last = give(first, [...fenced, ...emptied.map(({ id }) => id)]);
-  const begun = restoreEtcd({ ...restore, entry: first, after: [last.id] });
+  const begun = { ...restoreEtcd({ ...restore, entry: first, after: [last.id] }), gates: [...stillOff, ...gates] };
+  const held = holdControllers(kube, [begun.id]);
   const joined = others.map(({ name }) =>
     joinMember(name, { after: [begun.id], ask: (signal) => etcdCluster(living, signal) }),
   );
-  return [
-    ...[...silent, ...off, ...noted, ...emptied, last, begun, ...joined],
-    checkApi({ kube, after: [begun.id, ...joined.map(({ id }) => id)] }),
-  ];
+  const api = checkApi({ kube, after: [begun.id, ...joined.map(({ id }) => id)] });
+  const released = { ...releaseControllers(kube, [held.id, api.id]), gates: [compared] };
+  return [...silent, ...off, ...noted, ...emptied, last, begun, held, ...joined, api, released];
 }

@@ -1,15 +1,16 @@
 import { defineFault, Fault } from '../../core/fault.ts';
-import { type Gate, pass, stop } from '../../core/plan/gate.ts';
+import { type Gate, pass, stop, wait } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { askEtcd, findEtcdData } from '../../rack/access/ask-etcd.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { readEtcdPartition } from '../../talos/index.ts';
 import { openBackup } from '../backup/open-backup.ts';
 import { readBackup } from '../backup/read-backup.ts';
+import { wipeEtcd } from '../mend-member/wipe-etcd.ts';
 import type { Fence } from '../remove-dead/fence.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
+import { volumesGate } from './controllers/volumes-gate.ts';
 import type { EtcdData } from './empty-etcd.ts';
 import type { RestoreSite } from './restore-plan.ts';
 
@@ -38,7 +39,10 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
       const { silence, removed } = removeDeadSite(rack, entry, { isKubeThere: false });
       return { silence: { ...silence, name: entry.name }, fence, removed };
     }),
-    gates: [leaderlessGate(rack, living), backupGate(rack, backup, identities)],
+    gates: [backupGate(rack, backup, identities), leaderlessGate(rack, [...living, ...dead.map(({ entry }) => entry)])],
+    compared: volumesGate(cluster, () =>
+      options.rackFile.spec.machines.filter(({ name }) => rack.memory.installOf(name).isConfirmed),
+    ),
     empty: {
       find: machineFinder({ ...options.rackFile, ...watch }),
       dataOf: (entry, signal) =>
@@ -47,11 +51,7 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
           if (data !== 'none') return data;
           return (await askEtcd(client, signal)).kind === 'waiting' ? 'waits' : 'none';
         }),
-      wipe: (entry, signal) =>
-        talos(entry, async (client) => {
-          const partitions = [await readEtcdPartition(client, { signal })];
-          await client.reset({ graceful: false, reboot: true, wipe: 'ALL', partitions }, { signal });
-        }),
+      wipe: (entry, signal) => talos(entry, (client) => wipeEtcd(client, signal)),
     },
     restore: {
       askEtcd: (entry, signal) => talos(entry, (client) => askEtcd(client, signal)),
@@ -69,28 +69,31 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
 }
 
 /** Who does not answer says nothing against it; one that knows a leader does. */
-const leaderlessGate = ({ cluster }: OpenRack, living: readonly MachineSpec[]): Gate => ({
+export const leaderlessGate = ({ cluster }: OpenRack, members: readonly MachineSpec[]): Gate => ({
   id: 'etcd-leaderless',
   title: 'No member of the old etcd knows a leader',
+  isFinal: true,
   async check(_found, signal) {
     const leads = await Promise.all(
-      living.map((entry) =>
+      members.map((entry) =>
         cluster
           .talos(entry, (client) => client.etcdStatus({ signal }))
           .then(({ leader }) => leader !== undefined)
           .catch(() => false),
       ),
     );
-    const name = living[leads.indexOf(true)]?.name;
+    const name = members[leads.indexOf(true)]?.name;
     return name === undefined ? pass : stop(majorityBack({ name }));
   },
 });
 
 /** What is given up is in it, and nowhere else then. */
-const backupGate = ({ ports }: OpenRack, path: string, identities: readonly string[]): Gate => ({
+const backupGate = ({ ports, options }: OpenRack, path: string, identities: readonly string[]): Gate => ({
   id: 'backup-whole',
   title: 'The backup can be read whole',
+  isFinal: true,
   async check() {
+    if (path === '' && options.readOnly) return wait('a dry run takes no snapshot');
     await readBackup(path, identities, ports);
     return pass;
   },

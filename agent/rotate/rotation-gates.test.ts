@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { allNodesGate, oldPodsGate } from './rotation-gates.ts';
+import { allNodesGate } from './all-nodes-gate.ts';
+import { oldPodsGate } from './old-pods-gate.ts';
 
 const metadata = { name: 'a', namespace: 'default', creationTimestamp: '2026-06-02T00:00:00Z' };
 const kube: UseKube = (use) => use({ list: async () => [{ metadata }] } as unknown as KubeClient);

@@ -1,4 +1,5 @@
 import type { Gate } from '../../core/plan/gate.ts';
+import { inSequence } from '../../core/plan/in-sequence.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
@@ -6,9 +7,10 @@ import type { RotatedAuthority } from '../../talos/index.ts';
 import { backUpFirst } from '../backup/back-up-first.ts';
 import { backupSite } from '../backup/backup-site.ts';
 import { othersGate } from '../kubernetes/others-gate.ts';
+import { allNodesGate } from './all-nodes-gate.ts';
 import { changeTrust } from './change-trust.ts';
 import { keySteps } from './key-steps.ts';
-import { allNodesGate, oldPodsGate } from './rotation-gates.ts';
+import { oldPodsGate } from './old-pods-gate.ts';
 import { type RotationPhase, rotationPhases } from './rotation-phases.ts';
 
 /** Each step after the one before it. `machines`: control planes first, which sign for the workers. */
@@ -48,5 +50,5 @@ export function rotationPlan(rack: OpenRack, authority: RotatedAuthority, machin
     ...through(retire),
     forget,
   ];
-  return steps.map((step, at) => ({ ...step, after: steps.slice(Math.max(0, at - 1), at).map(({ id }) => id) }));
+  return inSequence(steps);
 }

@@ -4,6 +4,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { CertificateFinding } from '../../rack/access/check-certificates.ts';
 import type { RemovedMachine } from '../../rack/memory/removed-machines.ts';
 import type { EtcdMember, MachineStage } from '../../talos/index.ts';
+import type { StorageLine } from '../storage/storage-report.ts';
 
 /** All that `rackwright status` knows of a cluster: what was answered before the deadline, and what is remembered. */
 export interface ClusterFacts {
@@ -11,6 +12,8 @@ export interface ClusterFacts {
   readonly talosVersion: string;
   readonly machines: readonly MachineFacts[];
   readonly kubernetes: KubernetesFacts | Silence;
+  /** Absent where there is no LINSTOR. */
+  readonly storage?: readonly StorageLine[] | Silence;
   readonly certificates: readonly Pick<CertificateFinding, 'name' | 'daysLeft' | 'verdict'>[];
   /** What cannot be read of certificates and keys, or would make machines refuse them. */
   readonly keyProblems: readonly Pick<FaultView, 'title'>[];
@@ -80,6 +83,8 @@ export interface MemoryFacts {
   /** By name, with the reason. */
   readonly frozen: ReadonlyMap<string, string>;
   readonly removed: readonly Pick<RemovedMachine, 'name' | 'macs' | 'at' | 'isReplaced'>[];
+  /** A restore of etcd has not released Flux and LINSTOR yet. */
+  readonly isRestoring?: boolean;
   /** Why runs begin nothing new. */
   readonly paused?: string;
   /** By name, with the reason. */

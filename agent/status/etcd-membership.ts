@@ -13,6 +13,8 @@ export interface EtcdMembership {
 }
 
 export interface EtcdSeat {
+  /** Absent where nobody lists the members. */
+  readonly id?: bigint;
   readonly name: string;
   readonly isLearner: boolean;
   /** Its machine in the rack file. */
@@ -33,8 +35,9 @@ export function etcdMembership({ machines }: Pick<ClusterFacts, 'machines'>): Et
     // By its id: a name may be that of a dead member and of a living one.
     const own = seats.find(({ voice }) => voice?.id === id);
     const named = seats.find(({ name }) => name === hostname)?.machine;
-    if (own !== undefined) return { ...own, isLearner };
+    if (own !== undefined) return { ...own, id, isLearner };
     return {
+      id,
       name: hostname || 'a member without a name',
       isLearner,
       ...(named === undefined ? {} : { machine: named }),

@@ -28,6 +28,22 @@ const troubles = (change: Partial<ClusterFacts>) =>
     .map(({ kind, says, next: command = '' }) => [kind, says, command].join(' | '));
 
 const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
+  ['LINSTOR is silent', { storage: silent }, /^storage-silent \| .*nobody answers/],
+  ['LINSTOR knows nothing', { storage: [] }, /^storage-silent \| .*knows no node/],
+  [
+    'a volume is not whole',
+    {
+      storage: ['cp-1', 'cp-2'].map((node) => ({
+        kind: 'volume',
+        name: 'pvc-a',
+        node,
+        state: '',
+        troubles: ['cp-2 is Outdated'],
+      })),
+    },
+    /^storage-unwell \| The volume pvc-a: cp-2 is Outdated. \| rackwright storage status/,
+  ],
+  ['a restore is not finished', { memory: { ...memory, isRestoring: true } }, /^restore-unfinished/],
   ['all control planes are silent', { machines: machines(off, off, off) }, /^etcd-silent \| .*cp-1, cp-2, cp-3/],
   [
     'nobody answers at all',

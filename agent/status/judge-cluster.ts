@@ -6,6 +6,7 @@ import { etcdTroubles } from './etcd-troubles.ts';
 import { kubernetesTroubles } from './kubernetes-troubles.ts';
 import { machineTroubles } from './machine-troubles.ts';
 import type { NextCommands } from './next-commands.ts';
+import { storageTroubles } from './storage-troubles.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 import { upkeepTroubles } from './upkeep-troubles.ts';
 
@@ -14,6 +15,7 @@ const troubleKinds: readonly TroubleKind[] = [
   ...etcdTroubles,
   ...machineTroubles,
   ...kubernetesTroubles,
+  ...storageTroubles,
   ...backupTroubles,
   ...upkeepTroubles,
 ];
@@ -62,6 +64,12 @@ const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | 
     const nodes = told(kubernetes)?.nodes;
     if (nodes === undefined) return undefined;
     return `${nodes.filter(({ problem }) => problem === undefined).length} of ${nodes.length} nodes are Ready.`;
+  },
+  storage({ storage }) {
+    const volumes = told(storage)?.filter(({ kind }) => kind === 'volume');
+    if (volumes === undefined) return undefined;
+    const count = (some: typeof volumes) => new Set(some.map(({ name }) => name)).size;
+    return `${count(volumes.filter(({ troubles }) => troubles.length === 0))} of ${count(volumes)} volumes are whole.`;
   },
   flux({ kubernetes }) {
     const flux = told(kubernetes)?.flux;

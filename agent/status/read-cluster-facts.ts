@@ -7,6 +7,7 @@ import {
   type KubeClient,
   nodeReadiness,
   readPlatform,
+  readStorage,
 } from '../../cluster/index.ts';
 import { Fault, faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
@@ -14,6 +15,7 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
 import { type MachineStage, probeTalosMode, readStage, type TalosClient } from '../../talos/index.ts';
+import { storageReport } from '../storage/storage-report.ts';
 import {
   type ClusterFacts,
   type EtcdVoice,
@@ -30,7 +32,7 @@ const patience: Millis = seconds(2.5);
 export async function readClusterFacts(
   { spec, cluster }: { readonly spec: RackSpec; readonly cluster: Pick<ClusterAccess, 'talos' | 'kube'> },
   clock: Pick<Clock, 'sleep'>,
-): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes'>> {
+): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage'>> {
   const late = new AbortController();
   const isOver = new AbortController();
   const silence = { silence: `no answer within ${patience / 1000} s` };
@@ -42,11 +44,14 @@ export async function readClusterFacts(
   const hear: Hear = (ask) =>
     Promise.race([ask(late.signal).catch((thrown: unknown) => silenceOf(thrown, late.signal)), timeIsUp]);
   try {
-    const [machines, kubernetes] = await Promise.all([
+    const [machines, kubernetes, volumes] = await Promise.all([
       Promise.all(spec.machines.map((entry) => readOne(entry, cluster, hear))),
       hear((signal) => cluster.kube((client) => readKubernetes(client, spec, signal))),
+      hear(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),
     ]);
-    return { machines, kubernetes };
+    const storage = isSilent(volumes) ? volumes : volumes.reading && storageReport(volumes.reading);
+    // Without Kubernetes nobody knows whether there is a LINSTOR.
+    return { machines, kubernetes, ...(storage === undefined || isSilent(kubernetes) ? {} : { storage }) };
   } finally {
     isOver.abort();
   }

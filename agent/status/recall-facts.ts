@@ -21,6 +21,7 @@ export async function recallFacts(
       isInstalling: memory.hasKeys() && !memory.hasCluster(),
       // A cluster that was not installed from here has no install to remember.
       installed: new Set(memory.hasCluster() ? names.filter((name) => memory.installOf(name).isBegun) : names),
+      isRestoring: memory.restore.stage() !== undefined,
       frozen: memory.frozenMachines(),
       removed: memory.removedMachines(),
       ...standingOrders(await readOrders(dirname(path), ports.files)),

@@ -31,6 +31,20 @@ export const upkeepTroubles: readonly TroubleKind[] = [
         : [],
   },
   {
+    kind: 'restore-unfinished',
+    part: 'journal',
+    severity: 'critical',
+    find: ({ memory }, { rackwright }) =>
+      told(memory)?.isRestoring === true
+        ? [
+            {
+              says: 'A restore of etcd is not finished: Flux and LINSTOR may be held still.',
+              next: rackwright('recover'),
+            },
+          ]
+        : [],
+  },
+  {
     kind: 'certificate-expired',
     part: 'certificates',
     severity: 'critical',

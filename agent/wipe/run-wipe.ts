@@ -5,9 +5,9 @@ import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
-import { operate } from '../../rack/run/operate.ts';
+import { operate, type Proposal } from '../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
-import { outcomeOf } from '../../rack/run/run-outcome.ts';
+import { outcomeOf, type RunOutcome } from '../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
 import { connectTalos, pinTalos } from '../../talos/index.ts';
 import { type OldDisk, oldDiskOf, wipeMachine } from './wipe-machine.ts';
@@ -25,33 +25,38 @@ export const runWipe = (options: WipeOptions, ports: RackPorts): Promise<ExitCod
 const wipe = (options: WipeOptions): RackJob =>
   operate({
     steps: async (rack) => [stepFor(rack, options, undefined)],
-    async propose(rack) {
-      const { memory, watch } = rack;
-      const { rackFile, machine: name, approval, stop } = options;
-      const entry = ensureMachine(rackFile.spec, name);
-      const isUnderWay = () => true;
-      const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
-      const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
-      if (early !== undefined) return { early };
-
-      const observation = await machineFinder({ spec: rackFile.spec, ...watch })(entry, stop);
-      const old = oldDiskOf(name, observation);
-      const plan = old === undefined && !observation.holdsMeta ? [] : [stepFor(rack, options, old)];
-      const disks = new Map(old === undefined ? [] : [[name, old]]);
-      const spec = { ...rackFile.spec, machines: [entry] };
-      const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
-      // What our own install has left half done is nobody's data.
-      const losing = old === undefined || memory.unfinishedDisk(name) === old.id ? [] : [name];
-      return {
-        view,
-        assumed: 'a dry run',
-        plan: () => plan,
-        ask: async () =>
-          old === undefined ? 'nobody: its disk is empty already' : askApproval(view, losing, approval),
-        done: `${name} is in maintenance mode without an old Talos, and may be installed`,
-      };
-    },
+    propose: (rack) => proposeWipe(rack, options),
   });
+
+/** The old Talos of one machine, with the disk that is wiped; without steps when it has none. */
+export async function proposeWipe(
+  rack: OpenRack,
+  options: WipeOptions,
+): Promise<Proposal<string> | { readonly early: RunOutcome }> {
+  const { memory, watch } = rack;
+  const { rackFile, machine: name, approval, stop } = options;
+  const entry = ensureMachine(rackFile.spec, name);
+  const isUnderWay = () => true;
+  const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
+  const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
+  if (early !== undefined) return { early };
+
+  const observation = await machineFinder({ spec: rackFile.spec, ...watch })(entry, stop);
+  const old = oldDiskOf(name, observation);
+  const plan = old === undefined && !observation.holdsMeta ? [] : [stepFor(rack, options, old)];
+  const disks = new Map(old === undefined ? [] : [[name, old]]);
+  const spec = { ...rackFile.spec, machines: [entry] };
+  const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
+  // What our own install has left half done is nobody's data.
+  const losing = old === undefined || memory.unfinishedDisk(name) === old.id ? [] : [name];
+  return {
+    view,
+    assumed: 'a dry run',
+    plan: () => plan,
+    ask: async () => (old === undefined ? 'nobody: its disk is empty already' : askApproval(view, losing, approval)),
+    done: `${name} is in maintenance mode without an old Talos, and may be installed`,
+  };
+}
 
 function stepFor({ memory, watch }: OpenRack, { rackFile, machine }: WipeOptions, old: OldDisk | undefined) {
   const { spec } = rackFile;

@@ -3,7 +3,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   up: ['up --dry-run', 'up lab.yaml --wait 60', 'up --yes --confirm cp-1 -o json'],
   status: ['status', 'status lab.yaml -o json', 'status -w'],
   diff: ['diff', 'diff lab.yaml -o json'],
-  recover: ['recover --dry-run', 'recover lab.yaml'],
+  recover: ['recover --dry-run', 'recover lab.yaml', 'recover --case worker-dead'],
   upgrade: ['upgrade --dry-run', 'upgrade --only kubernetes --dry-run', 'upgrade lab.yaml --machine worker-1'],
   'check upgrade': ['check upgrade', 'check upgrade lab.yaml -o json'],
   serve: ['serve', 'serve --metrics 127.0.0.1:9464'],

@@ -31,7 +31,8 @@ const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {
   kind: 'environment',
   title: ({ path }) => `${path} is not there yet`,
   state: () => 'Nothing was asked of Kubernetes.',
-  remedy: () => 'Run the same command again: the file is written once etcd is bootstrapped.',
+  remedy: () =>
+    'Run the same command again: the file is written once etcd is bootstrapped. If it was lost, rackwright kubeconfig makes another.',
 });
 
 export const noKeys = defineFault<{ path: string }>('installer/no-keys', {

@@ -5,7 +5,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import {
   createAdminKubeconfig,
   createClientKeys,
-  encodePem,
+  isKubeconfigOf,
   mergeKubeconfig,
   mergeTalosconfig,
   parseSecretsFile,
@@ -13,7 +13,7 @@ import {
   type TalosRole,
   type TalosSecrets,
 } from '../../talos/index.ts';
-import { ensureNoRotation } from '../memory/ca-rotation.ts';
+import { ensureNoRotation, trustingBoth } from '../memory/ca-rotation.ts';
 import type { ClusterSecrets } from '../memory/cluster-secrets.ts';
 import { noSecrets } from '../memory/secrets-faults.ts';
 import { fileInTheWay } from './access-files.ts';
@@ -71,7 +71,7 @@ export async function writeKubeconfig(
 ): Promise<void> {
   const opened = await openedOf(spec, secrets);
   const existing = await ports.files.readText(path);
-  if (existing !== undefined && !existing.includes(encodePem(opened.kubernetesCa.crt))) throw fileInTheWay({ path });
+  if (existing !== undefined && !isKubeconfigOf(existing, opened.kubernetesCa.crt)) throw fileInTheWay({ path });
   const endpoint = `https://${spec.network.vip}:6443`;
   const text = await createAdminKubeconfig(opened, { cluster: spec.name, endpoint, hours }, ports);
   await ports.files.writeAtomically(path, text, 0o600);
@@ -105,13 +105,14 @@ export async function exportSecrets(
   { files }: Pick<AccessPorts, 'files'>,
 ): Promise<void> {
   const opened = await openedOf(spec, secrets);
+  await ensureNoRotation(secrets);
   if ((await files.mode(path)) !== undefined) throw fileThere({ path });
   await files.writeAtomically(path, renderSecretsFile(opened), 0o600);
 }
 
+/** In the middle of a rotation they sign with the authority that all machines accept, and believe both. */
 async function openedOf(spec: RackSpec, secrets: ClusterSecrets): Promise<TalosSecrets> {
   const opened = await secrets.read();
   if (opened === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
-  await ensureNoRotation(secrets);
-  return opened;
+  return trustingBoth(opened, await secrets.rotation());
 }

@@ -19,7 +19,7 @@ export const rotationUnfinished = defineFault<Pick<CaRotation, 'authority'>>('ra
   remedy: ({ authority }) => `rackwright secrets rotate ${authorityWords[authority]} brings it to its end.`,
 });
 
-/** For whatever makes a whole config, or keys that are to last. Fault `rack/rotation-unfinished`. */
+/** For whatever makes a whole config, or hands out the authorities. Fault `rack/rotation-unfinished`. */
 export async function ensureNoRotation(secrets: { rotation(): Promise<CaRotation | undefined> }): Promise<void> {
   const rotation = await secrets.rotation();
   if (rotation !== undefined) throw rotationUnfinished({ authority: rotation.authority });

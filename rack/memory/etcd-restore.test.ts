@@ -2,22 +2,22 @@ import { expect, it } from 'vitest';
 import { Journal } from '../../core/journal/journal.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { emptyStepId, etcdRestore, restoreStepId } from './etcd-restore.ts';
+import { emptyStepId, etcdRestore, releaseStepId, restoreStepId } from './etcd-restore.ts';
 
-it('knows that a restore is under way from the first data that are given up until etcd lives, and then forgets it for the next one', async () => {
+it('a restore goes on from when a machine is told to begin until the controllers are released, and the next one knows nothing of it', async () => {
   const journal = await Journal.open('journal.jsonl', { files: new MemoryFiles(), clock: new VirtualClock() });
   const restore = etcdRestore(journal);
-  const isUnderWay = async (type: 'step.started' | 'step.confirmed', step: string) => {
+  const stageAfter = async (type: 'step.started' | 'step.confirmed', step: string) => {
     await journal.append({ type, step, ...(step === restoreStepId ? { memory: { machine: 'cp-1' } } : {}) });
-    return restore.isUnderWay();
+    return restore.stage();
   };
-  expect(restore.isUnderWay()).toBe(false);
-  expect(await isUnderWay('step.started', emptyStepId('cp-1'))).toBe(true);
-  expect(await isUnderWay('step.confirmed', emptyStepId('cp-1'))).toBe(true);
-  expect(await isUnderWay('step.started', restoreStepId)).toBe(true);
+  // It had no data, so that its step was never started.
+  expect(await stageAfter('step.confirmed', emptyStepId('cp-1'))).toBeUndefined();
+  expect(await stageAfter('step.started', restoreStepId)).toBe('told');
   expect(restore.begunOn()).toBe('cp-1');
-  expect(await isUnderWay('step.confirmed', restoreStepId)).toBe(false);
+  expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
+  expect(await stageAfter('step.confirmed', releaseStepId)).toBeUndefined();
   await restore.begin('again');
-  expect([restore.isUnderWay(), journal.pastOf(emptyStepId('cp-1')).confirmed]).toEqual([false, false]);
-  expect(await isUnderWay('step.started', emptyStepId('cp-3'))).toBe(true);
+  expect([restore.stage(), journal.pastOf(emptyStepId('cp-1')).confirmed]).toEqual([undefined, false]);
+  expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
 });

@@ -1,36 +1,43 @@
 import type { Journal } from '../../core/journal/journal.ts';
+import { forgetSteps } from './forget-steps.ts';
 
 /** The step that begins etcd anew from a backup. */
 export const restoreStepId = 'restore-etcd';
 /** The step in which a control plane gives up what it has of the old etcd. */
 export const emptyStepId = (name: string) => `empty-etcd/${name}`;
 
+/** The last step of a restore. */
+export const releaseStepId = 'release-controllers';
+
 /** What is remembered of a restore, which takes away the data that would tell of it. */
 export interface EtcdRestore {
-  /** A control plane was told to give up its data, and etcd was not seen to live of the backup yet. */
-  readonly isUnderWay: () => boolean;
-  /** The machine that was told to begin with the backup, in the restore that is under way. */
+  /**
+   * `told`: a machine was told to begin with the backup, and whatever data control planes have from then on are new. `lives`: etcd was seen
+   * to live of it, and the controllers were not released yet. Before that a restore is only begun again, and asked for again.
+   */
+  readonly stage: () => 'told' | 'lives' | undefined;
+  /** The machine that was told to begin with the backup, in the stage `told`. */
   readonly begunOn: () => string | undefined;
   /** Another one may begin, as if there had been none. */
   readonly begin: (reason: string) => Promise<void>;
 }
 
 export function etcdRestore(journal: Pick<Journal, 'entries' | 'pastOf' | 'append'>): EtcdRestore {
-  const begun = () =>
-    [...new Set(journal.entries.flatMap(({ record }) => (record.type === 'step.started' ? [record.step] : [])))].filter(
-      (step) => {
-        const { uncertain, confirmed } = journal.pastOf(step);
-        return (step === restoreStepId || step.startsWith(emptyStepId(''))) && (uncertain || confirmed);
-      },
-    );
   return {
-    isUnderWay: () => begun().length > 0 && !journal.pastOf(restoreStepId).confirmed,
+    stage() {
+      const { uncertain, confirmed } = journal.pastOf(restoreStepId);
+      if (uncertain) return 'told';
+      return confirmed && !journal.pastOf(releaseStepId).confirmed ? 'lives' : undefined;
+    },
     begunOn() {
       const { uncertain, memory } = journal.pastOf(restoreStepId);
       return uncertain ? memory?.['machine'] : undefined;
     },
-    async begin(reason) {
-      for (const step of begun()) await journal.append({ type: 'step.permitted', step, reason });
+    begin(reason) {
+      const emptied = journal.entries.flatMap(({ record }) =>
+        record.type === 'step.confirmed' && record.step.startsWith(emptyStepId('')) ? [record.step] : [],
+      );
+      return forgetSteps(journal, [restoreStepId, releaseStepId, ...emptied], reason);
     },
   };
 }

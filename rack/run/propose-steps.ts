@@ -10,15 +10,23 @@ export interface StepsWish {
   readonly approval: Approval;
   /** What is true afterwards, in words. */
   readonly done: string;
+  /** Names that have to be typed, and what is done to them, in words. */
+  readonly losing?: { readonly names: readonly string[]; readonly does: string } | undefined;
 }
 
-/** Steps that wipe no disk, for which a plain yes is enough. */
+/** Steps that wipe no disk, for which a plain yes is enough unless something is lost. */
 export async function proposeSteps(
   { options, watch }: Pick<OpenRack, 'options' | 'watch'>,
   plan: Plan,
-  { machines, approval, done }: StepsWish,
+  { machines, approval, done, losing }: StepsWish,
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const spec = { ...options.rackFile.spec, machines };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
-  return { view, ask: () => askApproval(view, [], approval), assumed: 'flags', plan: () => plan, done };
+  return {
+    view,
+    ask: () => askApproval(view, losing?.names ?? [], approval, losing?.does),
+    assumed: 'flags',
+    plan: () => plan,
+    done,
+  };
 }

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { reasonNotToStop } from '../../agent/gates/etcd-majority-gate.ts';
 import { handOver } from '../../agent/upgrade/machine/hand-over.ts';
 import { type AskTalos, askEtcdCluster } from '../../rack/access/etcd-cluster.ts';
-import type { TalosClient } from '../../talos/index.ts';
 import { freeUrl, type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
+import { statusOfMember, talosOfMember } from './talos-of-member.ts';
 
 const address = '127.104.0.4';
 const names = ['cp-1', 'cp-2', 'cp-3'];
@@ -32,57 +32,7 @@ const memberOf = (name: string): RealMember => {
   return member;
 };
 
-/** Ids have 64 bits, more than a number of JSON keeps: they are read from the text. */
-const askJson = async ({ etcdctl }: RealMember, ...words: readonly string[]): Promise<unknown> =>
-  JSON.parse((await etcdctl(...words, '-w', 'json')).replaceAll(/":(\d{16,})/g, '":"$1"'));
-
-interface Listed {
-  readonly members: readonly {
-    readonly ID: string;
-    readonly name?: string;
-    readonly peerURLs: readonly string[];
-    readonly isLearner?: boolean;
-  }[];
-}
-interface Told {
-  readonly Status: {
-    readonly header: { readonly member_id: string };
-    readonly leader: string;
-    readonly errors?: readonly string[];
-  };
-}
-const statusOf = async (member: RealMember) => {
-  const [told] = (await askJson(member, 'endpoint', 'status')) as Told[];
-  if (told === undefined) throw new Error('etcd says nothing of itself');
-  const { header, leader, errors = [] } = told.Status;
-  return { memberId: BigInt(header.member_id), leader: BigInt(leader), errors };
-};
-
-/** What Talos asks its own member for us, by the client of etcd. */
-const talos = (member: RealMember) =>
-  ({
-    etcdMembers: async () =>
-      ((await askJson(member, 'member', 'list')) as Listed).members.map((one) => ({
-        ...{ id: BigInt(one.ID), hostname: one.name ?? '', peerUrls: one.peerURLs },
-        isLearner: one.isLearner ?? false,
-      })),
-    etcdStatus: () => statusOf(member),
-    etcdAlarms: async () =>
-      [...(await member.etcdctl('alarm', 'list')).matchAll(/^memberID:(\d+) alarm:(\w+)/gm)].map(([, id, alarm]) => ({
-        ...{ memberId: BigInt(id ?? 0), alarm },
-      })),
-    // As Talos does: any other voter that is there.
-    async etcdForfeitLeadership() {
-      const { memberId, leader } = await statusOf(member);
-      if (memberId !== leader) return;
-      for (const other of members) {
-        if (other === member) continue;
-        await member.etcdctl('move-leader', (await statusOf(other)).memberId.toString(16));
-        return;
-      }
-    },
-  }) as unknown as TalosClient;
-
+const talos = (member: RealMember) => talosOfMember(member, members);
 const ask: AskTalos = ({ name }, use) => use(talos(memberOf(name)));
 const entries = names.map((name, at) => ({
   ...{ name, role: 'controlplane' as const, address: `10.0.0.${at + 1}`, disk: { serial: name } },
@@ -102,9 +52,9 @@ describe('three real members of etcd', () => {
 
   it('have another leader before the one that leads goes down', async () => {
     const leads = async () => {
-      const { leader } = await statusOf(memberOf('cp-1'));
-      const ids = await Promise.all(members.map(async (one) => (await statusOf(one)).memberId));
-      return names[ids.indexOf(leader)];
+      const { leader } = await statusOfMember(memberOf('cp-1'));
+      const ids = await Promise.all(members.map(async (one) => (await statusOfMember(one)).memberId));
+      return names[ids.indexOf(leader!)];
     };
     const before = await leads();
     await handOver(talos(memberOf(before!)), signal);

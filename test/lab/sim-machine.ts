@@ -6,8 +6,10 @@ import { SimDisk } from './disk/sim-disk.ts';
 import { plugIn } from './network/lan-relay.ts';
 import { bootFromNetwork, type FirmwareWorld } from './network/sim-firmware.ts';
 import { leaseAddress } from './network/talos-dhcp.ts';
+import { ailments, type SimAilment } from './node/ailments.ts';
 import { runTalos } from './node/sim-talos.ts';
 import { type LimitedFault, limitedFaults, type TalosHost } from './node/talos-host.ts';
+import type { TalosNode } from './node/talos-node.ts';
 import { bmcAddressOf, type MachineFault, type MachineScenario, type RackScenario } from './scenario.ts';
 import { seededRandom } from './seeded-random.ts';
 import { type MachineStatistics, noCounts } from './statistics.ts';
@@ -31,6 +33,7 @@ export class SimMachine {
   readonly #counters = noCounts();
   readonly #rack: RackOfMachine;
   readonly #host: TalosHost;
+  #node: TalosNode | undefined;
   #power: { readonly off: AbortController; readonly life: Promise<unknown> } | undefined;
 
   constructor(scenario: MachineScenario, rack: RackOfMachine) {
@@ -83,17 +86,25 @@ export class SimMachine {
     this.#power = { off, life: aborted(off.signal) };
   }
 
+  ail(ailment: SimAilment): void {
+    if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
+    ailments[ailment](this.#node);
+  }
+
   /** Boot order: network, then the disk, then from the beginning. */
   async #live(signal: AbortSignal): Promise<void> {
     const host = this.#host;
     const world = this.#worldFor(host, signal);
+    const onBoot = (node: TalosNode) => {
+      this.#node = node;
+    };
     while (await stillOnAfter(host.random.around(pace.powerOnSelfTest), host.clock, signal)) {
       const isFetched = await bootFromNetwork(world);
       if (isFetched) this.#counters.networkBoots += 1;
       else if (!this.disks.some((disk) => disk.install !== undefined && disk.isBootable)) continue;
       else await this.#showMenu(signal);
-      let end = await runTalos(host, isFetched ? 'network' : 'disk', signal);
-      while (end === 'kexec') end = await runTalos(host, 'kexec', signal);
+      let end = await runTalos(host, isFetched ? 'network' : 'disk', signal, onBoot);
+      while (end === 'kexec') end = await runTalos(host, 'kexec', signal, onBoot);
       if (end === 'off') return;
     }
   }

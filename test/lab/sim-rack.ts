@@ -7,6 +7,7 @@ import type { SimDisk } from './disk/sim-disk.ts';
 import { runFlux } from './kubernetes/flux/flux-controllers.ts';
 import { runVolumes } from './linstor/run-volumes.ts';
 import { SimLinstor } from './linstor/sim-linstor.ts';
+import type { SimAilment } from './node/ailments.ts';
 import { bmcAddressOf, type RackScenario } from './scenario.ts';
 import { seededRandom } from './seeded-random.ts';
 import { SimMachine } from './sim-machine.ts';
@@ -24,6 +25,7 @@ export interface SimRack {
     powerOff(): Promise<void>;
     /** It answers nobody any more, and has power. */
     hang(): Promise<void>;
+    ail(ailment: SimAilment): void;
   };
   /** No Kubernetes API answers from now on, or all do again; etcd goes on. Resolves when that is so. */
   setKubernetes(state: 'up' | 'down'): Promise<void>;
@@ -104,6 +106,7 @@ export async function startRack(
         powerOn: () => powerOn(found),
         powerOff: () => found.powerOff(),
         hang: () => found.hang(),
+        ail: (ailment) => found.ail(ailment),
       };
     },
     setKubernetes: (state) => fabric.setKubernetes(state),
@@ -112,6 +115,8 @@ export async function startRack(
       machines: new Map(machines.map((machine) => [machine.scenario.name, machine.statistics])),
       bootstraps: fabric.etcd.clusters.length,
       refusedBootstraps: fabric.refusedBootstraps,
+      rashRemovals: fabric.etcd.clusters.reduce((sum, one) => sum + one.rashRemovals, 0),
+      usurpations: fabric.etcd.clusters.reduce((sum, one) => sum + one.usurpations, 0),
       departures: fabric.departures,
       etcdMembers: fabric.etcd.clusters.flatMap((cluster) =>
         [...cluster.members.values()].map(({ id, hostname, isLearner }) => ({

@@ -20,6 +20,10 @@ export interface RackStatistics {
   /** Bootstrap calls that a node accepted: each made an etcd cluster. */
   readonly bootstraps: number;
   readonly refusedBootstraps: number;
+  /** Requests to take a member out of an etcd that has no majority, or would have none then. */
+  readonly rashRemovals: number;
+  /** Machines that joined etcd under the name of a member that it still had. */
+  readonly usurpations: number;
   /** Control planes that were told to go down, in their order. */
   readonly departures: readonly Departure[];
   /** Members of all etcd clusters, in the order in which they joined. */

@@ -17,6 +17,7 @@ import {
   renderTalosconfig,
   type TalosSecrets,
   trustIn,
+  withTimeServers,
   withTrust,
 } from '../../talos/index.ts';
 import { exampleDisk, exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
@@ -80,6 +81,13 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       }
     },
   );
+
+  it('takes a config that has got other time servers, and nothing else', async () => {
+    const configOf = (...timeServers: string[]) => renderMachineConfig(request('worker', { network: { timeServers } }));
+    expect(await judge(withTimeServers(configOf(), ['b.lab'])!)).toMatchObject({ error: '', warnings: [] });
+    expect(parseConfigText(withTimeServers(configOf('a.lab'), ['b.lab'])!)).toEqual(parseConfigText(configOf('b.lab')));
+    expect(withTimeServers(configOf('b.lab'), ['b.lab'])).toBeUndefined();
+  });
 
   it.each(matrix)('takes the config of a $role with cni $cni and $named as it is meant', async (row) => {
     const { role, cni, network } = row;

@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { connectKube } from '../../cluster/index.ts';
 import { connectTalos } from '../../talos/index.ts';
@@ -66,6 +67,11 @@ describe('rackwright secrets rotate', () => {
       for (const other of ['up', 'node add', 'upgrade', 'secrets rotate talos'])
         expectExit(await site.run([...other.split(' '), 'rack.yaml', '--yes']), 3, 'rack/rotation-unfinished');
       expect((await site.run(['status', 'rack.yaml'], { isPlain: true })).out).toContain('secrets rotate kubernetes');
+      // In place of one that knows the old authority, of one that knows both, and of one that was lost.
+      for (const isLost of [false, false, true]) {
+        if (isLost) await rm(`${site.folder}/demo.kubeconfig`);
+        expectExit(await site.run(['kubeconfig', 'rack.yaml'], { isPlain: true }), 0);
+      }
 
       expectExit(await site.run([...command, '--override', 'old-pods=it does not speak to Kubernetes']), 0);
       const nodes = (kubeconfig: string) => {

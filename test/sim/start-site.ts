@@ -71,6 +71,8 @@ export async function startSite(options: {
    * - 46 to 60: upgrade
    * - 61 to 69: test/attack/clone
    * - 71 and 72: test/attack/behind-the-plan
+   * - 73 to 76 and 90 to 93: kill-recover
+   * - 94: recover-schedules
    * - 81 to 88: power
    * - 89: upgrade-kubernetes
    * - 95 to 100: upgrade-systems

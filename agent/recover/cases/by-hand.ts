@@ -1,6 +1,5 @@
 import { defineFault } from '../../../core/fault.ts';
-import { isRackSilent, isSilent, told } from '../../status/cluster-facts.ts';
-import { etcdMembership } from '../../status/etcd-membership.ts';
+import { isRackSilent, isSilent } from '../../status/cluster-facts.ts';
 import type { RecoveryCase, RecoveryFinding } from '../recovery-case.ts';
 
 export const byHand = defineFault<{ says: string; remedy: string }>('agent/recovered-by-hand', {
@@ -31,28 +30,6 @@ export const rackSilent: RecoveryCase = {
   },
   recover: tell(
     () =>
-      'Look at power and switches, and at the address of this computer in that network. Then run the same command again.',
-  ),
-};
-
-/** A control plane was told to leave etcd, and runs on. It joins by itself with the next boot, so it is not simply gone. */
-export const etcdLeft: RecoveryCase = {
-  kind: 'etcd-left',
-  find({ machines }) {
-    const { members, hasLeader } = etcdMembership({ machines });
-    const left = machines.find(
-      ({ name, role, talos }) =>
-        role === 'controlplane' &&
-        told(talos)?.stage === 'running' &&
-        !members.some(({ machine }) => machine?.name === name),
-    );
-    if (!hasLeader || left === undefined) return undefined;
-    const says = `${left.name} runs as a control plane, and is no member of etcd`;
-    const evidence = [`etcd has the members ${members.map(({ name }) => name).join(', ')}`];
-    return { machine: left.name, says, evidence };
-  },
-  recover: tell(
-    ({ machine = '' }) =>
-      `Reboot ${machine} (talosctl reboot): it joins etcd again by itself. If it is to stay out: rackwright node remove ${machine}.`,
+      'Look at power and switches, and at the address of this computer in that network. Then run the same command again. If all machines are gone for good: rackwright recover --case quorum-lost.',
   ),
 };

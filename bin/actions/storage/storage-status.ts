@@ -12,20 +12,30 @@ import type { World } from '../../session/world.ts';
 
 export interface StorageFlags {
   readonly output: ListOutput;
+  readonly state?: string;
   readonly over?: Millis;
 }
 
-export const storageStatus = (path: string, { output, over }: StorageFlags, world: World): Promise<ExitCode> =>
+export const storageStatus = (
+  path: string,
+  { output, over, ...place }: StorageFlags,
+  world: World,
+): Promise<ExitCode> =>
   answer(world, async () => {
-    const listing = await listStorage(path, world, { clock: world.clock, over });
+    const listing = await listStorage(path, world, place, { clock: world.clock, over });
     await printListing(listing, output, world);
     return listing.items.some(hasTrouble) ? 2 : 0;
   });
 
 export const hasTrouble = ({ troubles }: StorageLine): boolean => troubles.length > 0;
 
-export async function listStorage(path: string, world: World, second?: SecondLook): Promise<Listing<StorageLine>> {
-  const place = await readRackPlace(path, {}, world);
+export async function listStorage(
+  path: string,
+  world: World,
+  flags: Pick<StorageFlags, 'state'> = {},
+  second?: SecondLook,
+): Promise<Listing<StorageLine>> {
+  const place = await readRackPlace(path, flags, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });

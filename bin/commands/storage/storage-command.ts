@@ -56,6 +56,7 @@ export const addStorageCommand: AddCommand = (program, cli) => {
     });
   storage
     .command('status')
+    .option('--state <directory>', 'where the journal and the sealed keys are kept')
     .description('Nodes, pools and volumes of LINSTOR, the worst first; exit code 2 when one of them needs care.')
     .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
     .option('--over <minutes>', 'look twice, so far apart, to say when pools will be full', parseMinutes)

@@ -29,6 +29,7 @@ export function filesOf(node: TalosNode): ReadonlyMap<string, Uint8Array | 'dire
   }
   makeDirectory('/var');
   if (config === undefined || install === undefined) return files;
+  for (const name of ['control', ...node.mappedDevices]) put(`/dev/mapper/${name}`, '');
   makeDirectory('/var/lib');
   makeDirectory('/var/lib/kubelet');
   if (config.type === 'controlplane') makeDirectory('/var/lib/etcd');

@@ -11,7 +11,7 @@ export interface TalosInstall {
   /** Text of the machine config on STATE; `undefined` when STATE is empty. */
   config: string | undefined;
   /** The data directory on EPHEMERAL; `undefined` when it is empty. */
-  etcd: { readonly clusterId: bigint; readonly memberId: bigint } | undefined;
+  etcd: { readonly clusterId: bigint; readonly memberId: bigint; readonly isDamaged?: true } | undefined;
   /** What was uploaded for a bootstrap that recovers. */
   snapshot: Uint8Array | undefined;
 }

@@ -64,6 +64,7 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
 
     async etcdRemoveMemberByID({ memberId }, call) {
       const cluster = await whole('etcd remove member', call);
+      cluster.noteRemoval(memberId);
       await requireLeader(node, cluster, 'etcdRemoveMemberByID', call.signal, memberId);
       const failed = `failed to remove member ${memberId}: etcdserver:`;
       const outcome = cluster.remove(memberId);
@@ -175,6 +176,7 @@ export async function leaveEtcdIfMember(node: TalosNode, signal: AbortSignal): P
 async function leaveEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
   const cluster = await wholeEtcd(node, signal);
   const id = node.etcdMemberId ?? 0n;
+  cluster.noteRemoval(id);
   await requireLeader(node, cluster, 'etcdLeaveCluster', signal, id);
   if (cluster.remove(id) !== 'removed') {
     throw new Refusal(

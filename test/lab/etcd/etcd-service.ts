@@ -37,6 +37,10 @@ export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<voi
     node.setService('etcd', 'Failed', 'the member has been permanently removed from the cluster', false);
     return;
   }
+  if (install.etcd.isDamaged) {
+    node.setService('etcd', 'Waiting', 'Error running Containerd(etcd), going to restart forever', false);
+    return;
+  }
   node.setService('etcd', 'Starting', 'Starting etcd', false);
   if (!(await stillOn(pace.startEtcd))) return;
   try {

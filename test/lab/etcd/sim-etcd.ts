@@ -18,6 +18,8 @@ export class EtcdCluster {
   readonly ca: string;
   readonly members = new Map<bigint, EtcdMember>();
   readonly alarms: { memberId: bigint; alarm: 'NOSPACE' | 'CORRUPT' }[] = [];
+  rashRemovals = 0;
+  usurpations = 0;
   readonly #random: SeededRandom;
   #leader: bigint | undefined;
   #term = 1n;
@@ -67,16 +69,23 @@ export class EtcdCluster {
     return to;
   }
 
+  /** Counts a request that only etcd's own checks would stop. */
+  noteRemoval(id: bigint): void {
+    if (this.members.has(id) && !this.#bearsLossOf(id)) this.rashRemovals += 1;
+  }
+
+  #bearsLossOf(id: bigint): boolean {
+    const voters = this.listed.filter((one) => !one.isLearner && one.id !== id);
+    return this.hasQuorum && voters.filter((one) => one.isUp).length > voters.length / 2;
+  }
+
   /**
    * As etcd with its strict check of reconfigurations: not while there is no quorum, and not if those that are up would
    * have none afterwards.
    */
   remove(id: bigint): 'removed' | 'absent' | 'no-quorum' {
-    const member = this.members.get(id);
-    if (member === undefined) return 'absent';
-    const voters = [...this.members.values()].filter((one) => !one.isLearner && one.id !== id);
-    const up = voters.filter((one) => one.isUp).length;
-    if (!this.hasQuorum || (!member.isLearner && up <= voters.length / 2)) return 'no-quorum';
+    if (!this.members.has(id)) return 'absent';
+    if (!this.#bearsLossOf(id)) return 'no-quorum';
     this.members.delete(id);
     return 'removed';
   }
@@ -87,7 +96,10 @@ export class EtcdCluster {
    */
   addLearner(hostname: string, address: string): EtcdMember | undefined {
     if (!this.hasQuorum) return undefined;
-    for (const old of this.members.values()) if (old.hostname === hostname) this.members.delete(old.id);
+    for (const old of this.listed.filter((one) => one.hostname === hostname)) {
+      this.members.delete(old.id);
+      this.usurpations += 1;
+    }
     if ([...this.members.values()].some((member) => member.isLearner)) return undefined;
     return this.add(hostname, address, true);
   }

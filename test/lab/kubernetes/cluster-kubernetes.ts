@@ -11,6 +11,12 @@ export interface ApiServer {
   readonly version: string;
 }
 
+export interface Listener {
+  close(): Promise<void>;
+  /** Its socket closes. Kubelets, which have KubePrism, go on. */
+  deafen(): Promise<void>;
+}
+
 /** One Kubernetes: the state, and the addresses on which API servers serve it now. */
 export class KubernetesPlane {
   readonly store: KubeStore;
@@ -48,11 +54,12 @@ export class KubernetesPlane {
   }
 
   /** Takes the shared address when nobody has it; it is free again when the returned listener is closed. */
-  async takeVip(config: NodeConfig, as: ApiServer): Promise<{ close(): Promise<void> } | undefined> {
+  async takeVip(config: NodeConfig, as: ApiServer): Promise<Listener | undefined> {
     if (config.vip === undefined || this.#isVipHeld) return undefined;
     this.#isVipHeld = true;
     const server = await this.serve(config, config.vip, as);
     return {
+      ...server,
       close: async () => {
         await server.close();
         this.#isVipHeld = false;
@@ -61,11 +68,7 @@ export class KubernetesPlane {
   }
 
   /** An API server on this address, with a certificate of the cluster's CA for its names. */
-  async serve(
-    { cluster }: NodeConfig,
-    address: string,
-    { names, version }: ApiServer,
-  ): Promise<{ close(): Promise<void> }> {
+  async serve({ cluster }: NodeConfig, address: string, { names, version }: ApiServer): Promise<Listener> {
     const { cert, key } = await issueLeaf(
       { cert: cluster.ca.crt, key: cluster.ca.key ?? '' },
       { subject: { CN: 'kube-apiserver', O: 'kube-master' }, usage: 'server', names, hours: 8760 },
@@ -81,10 +84,13 @@ export class KubernetesPlane {
     });
     const endpoint = `${address}:${apiServerPort}`;
     this.#served.set(endpoint, cluster);
+    let closed: Promise<void> | undefined;
+    const deafen = () => (closed ??= server.close());
     return {
+      deafen,
       close: async () => {
         this.#served.delete(endpoint);
-        await server.close();
+        await deafen();
       },
     };
   }

@@ -4,11 +4,8 @@ import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
 import { stillOnAfter } from '../time/still-on.ts';
+import type { Listener } from './cluster-kubernetes.ts';
 import { talosManifests } from './talos-manifests.ts';
-
-interface Server {
-  close(): Promise<void>;
-}
 
 /**
  * The static pods of a control plane: once its etcd has a vote, an API server on its own address, and on the shared one
@@ -39,10 +36,11 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
     if (store.find(apiVersion, kind, metadata.name, metadata.namespace) === undefined)
       store.apply(store.kind(apiVersion, kind), object, { manager: 'talos' });
   }
-  let own: Server | undefined;
-  let shared: Server | undefined;
+  let own: Listener | undefined;
+  let shared: Listener | undefined;
   const close = async () => {
     await Promise.all([own?.close(), shared?.close()]);
+    if (shared !== undefined) node.change({ heldVip: undefined });
     own = undefined;
     shared = undefined;
   };
@@ -71,6 +69,8 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
         const as = { names, version: tagOf(running['kube-apiserver']) };
         own ??= await plane.serve(serving, node.address, as);
         shared ??= await plane.takeVip(serving, as);
+        if (shared !== undefined && node.heldVip === undefined) node.change({ heldVip: serving.vip });
+        if (node.isDeafOnVip) await shared?.deafen();
       }
       const staticPods = all(!plane.isDown);
       if (JSON.stringify(node.staticPods) !== JSON.stringify(staticPods)) node.change({ staticPods });

@@ -85,10 +85,16 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
   const trustd = config.type === 'controlplane' ? startTrustd() : Promise.resolve();
   try {
     node.setService('apid', 'Preparing', 'Running pre state', false);
-    let listener = await listenConfigured(node, config);
+    // Of two machines with one address the first keeps it.
+    const listen = () =>
+      listenConfigured(node, config).catch((thrown: unknown) => {
+        if ((thrown as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw thrown;
+        return undefined;
+      });
+    let listener = await listen();
     while (listener === undefined) {
       if (!(await stillOnAfter(random.around(pace.lookAgain), clock, signal))) return;
-      listener = await listenConfigured(node, config);
+      listener = await listen();
     }
     node.setService('apid', 'Running', 'Health check successful', true);
     // What Talos takes on while it runs may cut it off; all else of the node goes on as if nobody missed the network.
@@ -117,6 +123,7 @@ async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence,
       if (service?.state !== 'Running') return [`${id} not running`];
       return service.healthy === false ? [`${id} not healthy`] : [];
     });
+    if (time.onlyServer !== undefined && node.config?.text.includes(time.onlyServer) === true) time.isInSync = true;
     const unmet = [
       ...(time.isInSync ? [] : [{ name: 'time', reason: 'time is not synced' }]),
       // A probe counts from the moment at which a config brings it.

@@ -71,6 +71,8 @@ export interface NodeFacts {
   readonly cidrs: readonly string[];
   readonly unmet: readonly { readonly name: string; readonly reason: string }[];
   readonly etcdMemberId: bigint | undefined;
+  /** The shared address, while it is on its link. */
+  readonly heldVip?: string | undefined;
   /** Whether each static pod of the control plane is ready, by name. Talos makes them once etcd is healthy: none before that. */
   readonly staticPods: Readonly<Record<string, boolean>>;
 }

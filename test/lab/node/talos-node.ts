@@ -35,6 +35,11 @@ export class TalosNode implements NodeView {
     { name: 'services', reason: 'apid not running, machined not running, kubelet not running' },
   ];
   etcdMemberId: bigint | undefined;
+  /** Logical volumes, as the device mapper names them. */
+  readonly mappedDevices: string[] = [];
+  heldVip: string | undefined;
+  /** Nothing from outside reaches it at the shared address, until the reboot. */
+  isDeafOnVip = false;
   staticPods: NodeFacts['staticPods'] = {};
   /** New with each boot. */
   readonly bootId: string;

@@ -65,6 +65,7 @@ export function linkResources(node: NodeView): NodeResource[] {
     }),
     address('lo', 1, '127.0.0.1/8', 'host'),
     ...node.cidrs.map((cidr) => address(machine.link, 2, cidr, 'global')),
+    ...(node.heldVip === undefined ? [] : [address(machine.link, 2, `${node.heldVip}/32`, 'global')]),
     ...['accumulative', 'current', 'default', 'routed'].map((id) =>
       resource('network', 'NodeAddresses.net.talos.dev', id, { addresses: node.cidrs, sortAlgorithm: 'v1' }),
     ),

@@ -13,6 +13,8 @@ export class MachineTime {
   isInSync: boolean;
   /** Counts the jumps of its clock. */
   epoch = 0;
+  /** The one time server that it reaches, when its own are gone. */
+  onlyServer: string | undefined;
   readonly #truth: Clock;
   readonly #skew: Skew | undefined;
   #aheadMillis: number;
@@ -40,7 +42,8 @@ export class MachineTime {
   /** Talos' time synchronization during one boot: sets the clock once a time server answers. */
   async keep(onJump: () => Promise<void>, signal: AbortSignal): Promise<void> {
     this.#boots += 1;
-    if (this.isInSync || this.serverTime === undefined) return;
+    if (this.onlyServer !== undefined) this.isInSync = false;
+    if (this.isInSync || this.onlyServer !== undefined || this.serverTime === undefined) return;
     if (!(await stillOnAfter(pace.reachTimeServer, this.#truth, signal))) return;
     this.#aheadMillis = 0;
     this.isInSync = true;

@@ -88,7 +88,7 @@ export function arrayHandlers(): TalosHandlers<typeof MDService> {
 export function timeHandlers(node: TalosNode): TalosHandlers<typeof TimeService> {
   const { clock, time } = node.host;
   const answer = (server: string) => {
-    const remote = time.serverTime;
+    const remote = (time.onlyServer ?? server) === server ? time.serverTime : undefined;
     if (remote === undefined) throw new Refusal(status.UNKNOWN, `error querying NTP server "${server}": i/o timeout`);
     const [localtime, remotetime] = [timestampFromDate(clock.now()), timestampFromDate(remote)];
     return { messages: [{ server, localtime, remotetime }] };

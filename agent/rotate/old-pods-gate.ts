@@ -15,14 +15,6 @@ const oldPods = defineFault<{ pods: readonly string[] }>('agent/pods-know-old-ca
     'Start those anew that speak to Kubernetes (kubectl rollout restart), the pod network first. Then run the same command, with --override old-pods=REASON if some are to stay.',
 });
 
-const strangers = defineFault<{ nodes: readonly string[] }>('agent/nodes-left-behind', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ nodes }) => `Kubernetes has nodes that would not get the new authority: ${nodes.join(', ')}`,
-  state: () => 'Nobody was locked out.',
-  remedy: () => 'Put them into the rack file, or delete their nodes; then run the same command again.',
-});
-
 /** Most programs read the authority of Kubernetes once, when they start. `since`: from when on all were given both, ISO 8601; where that is not known, every pod is old. */
 export const oldPodsGate = (kube: UseKube, since: () => string | undefined): Gate => ({
   id: 'old-pods',
@@ -38,17 +30,5 @@ export const oldPodsGate = (kube: UseKube, since: () => string | undefined): Gat
         (told === undefined || (digText(pod, 'metadata', 'creationTimestamp') ?? '') < told),
     );
     return pods.length === 0 ? pass : stop(oldPods({ pods: pods.map(podName) }));
-  },
-});
-
-/** A member that is left out of a rotation is locked out by it. */
-export const allNodesGate = (kube: UseKube, names: readonly string[]): Gate => ({
-  id: 'all-nodes',
-  title: 'Every node of Kubernetes takes part',
-  isFinal: true,
-  async check(_found, signal) {
-    const all = await kube((client) => client.list('v1', 'Node', undefined, signal));
-    const nodes = all.map(({ metadata }) => metadata.name).filter((name) => !names.includes(name));
-    return nodes.length === 0 ? pass : stop(strangers({ nodes }));
   },
 });

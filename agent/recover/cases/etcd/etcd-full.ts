@@ -1,7 +1,8 @@
-import { runProposal } from '../../../rack/run/operate.ts';
-import { proposeDefragment } from '../../defragment/propose-defragment.ts';
-import { etcdMembership } from '../../status/etcd-membership.ts';
-import type { RecoveryCase } from '../recovery-case.ts';
+import { runProposal } from '../../../../rack/run/operate.ts';
+import { proposeDefragment } from '../../../defragment/propose-defragment.ts';
+import { corruptMembers } from '../../../mend-member/corrupt-members.ts';
+import { etcdMembership } from '../../../status/etcd-membership.ts';
+import type { RecoveryCase } from '../../recovery-case.ts';
 
 /** etcd has reached its quota and takes no writes until somebody makes room and says so. */
 export const etcdFull: RecoveryCase = {
@@ -13,7 +14,9 @@ export const etcdFull: RecoveryCase = {
         .filter((error) => error.includes('NOSPACE'))
         .map((error) => `etcd on ${name}: ${error.trim()}`),
     );
-    if (!hasLeader || full.length === 0) return undefined;
+    // Talos takes back all alarms at once, and that one has to stay.
+    const isCorrupt = corruptMembers(members.flatMap(({ voice }) => voice?.errors ?? [])).length > 0;
+    if (!hasLeader || isCorrupt || full.length === 0) return undefined;
     return { says: 'etcd is full: what runs goes on, and nothing in the cluster can change', evidence: full };
   },
   recover: async (rack, _finding, wish) => runProposal(rack, await proposeDefragment(rack, wish)),

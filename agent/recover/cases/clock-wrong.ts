@@ -1,0 +1,73 @@
+import { faultFrom } from '../../../core/fault.ts';
+import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { askAny } from '../../../rack/access/ask-any.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { configKeeper } from '../../../rack/memory/config-keeper.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import { type MachineStage, readStage, withTimeServers } from '../../../talos/index.ts';
+import { readConfig } from '../../diff/read-running.ts';
+import { type MachineFacts, told } from '../../status/cluster-facts.ts';
+import type { RecoveryCase } from '../recovery-case.ts';
+import { ailment } from './ailment.ts';
+import { byHand } from './by-hand.ts';
+
+const lackOfTime = (stage: MachineStage | undefined) =>
+  stage?.unmetConditions.find((condition) => /^time\b/.test(condition));
+
+/** A machine waits for the time. It gets the time servers of the rack file, and nothing else of it: that needs neither etcd nor Kubernetes. */
+export const clockWrong = (role: MachineFacts['role']): RecoveryCase =>
+  ailment({
+    kind: 'clock-wrong',
+    isMisleading: role === 'controlplane',
+    seenBy: ({ role: own, talos, etcd }) =>
+      own === role && told(etcd) === undefined && told(talos)?.stage !== 'maintenance'
+        ? lackOfTime(told(talos))
+        : undefined,
+    says: 'does not know the time, and starts neither etcd nor its kubelet without it',
+    async recover(rack, { machine = '' }, { approval }) {
+      const entry = ensureMachine(rack.options.rackFile.spec, machine);
+      const wish = { machines: [entry], approval, done: `${machine} knows the time` };
+      return runProposal(rack, await proposeSteps(rack, [setClock(rack, entry)], wish));
+    },
+  });
+
+function setClock(rack: OpenRack, entry: MachineSpec): Step {
+  const { spec } = rack.options.rackFile;
+  const { timeServers } = spec.network;
+  const { name } = entry;
+  return defineStep<{ readonly running: string; readonly config: string }>({
+    id: `set-clock/${name}`,
+    title: `${name} sets its clock by the time servers of the rack file`,
+    machine: name,
+    after: [],
+    timeout: minutes(10),
+    check: (_past, signal) =>
+      rack.cluster.talos(entry, async (client) => {
+        if (lackOfTime(await readStage(client, { signal })) === undefined) return done;
+        const running = await readConfig(client, { signal });
+        if (running === undefined) return blocked('does not show its config yet');
+        const asked = timeServers.length === 0 ? [undefined] : timeServers;
+        await askAny<string | undefined, unknown>(asked, (server) => client.time(server, { signal })).catch(
+          (thrown: unknown) => {
+            throw byHand({
+              says: `${name} reaches no time server: ${faultFrom(thrown).message}`,
+              remedy:
+                'Let it reach them on UDP port 123; or put one that it reaches into network.timeServers of the rack file, and run the same command again.',
+            });
+          },
+        );
+        const config = timeServers.length === 0 ? undefined : withTimeServers(running, timeServers);
+        return config === undefined
+          ? blocked('reaches its time server, and has not set its clock yet')
+          : todo('asks other time servers', { found: { running, config } });
+      }),
+    async apply({ running, config }, signal) {
+      await configKeeper(spec, rack)(name, { config, running, isPart: true });
+      await rack.cluster.talos(entry, (client) => client.applyConfiguration({ config, mode: 'NO_REBOOT' }, { signal }));
+    },
+  });
+}

@@ -1,0 +1,56 @@
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { readSlowSyncs } from '../../mend-member/read-slow-syncs.ts';
+import { isRebooting } from '../../reboot/run-reboot.ts';
+import { isOtherMachine } from '../../replace/judge-slot.ts';
+import { isRemoved, slotOf } from '../../replace/slot-of.ts';
+import { isSilent, type MachineFacts, told } from '../../status/cluster-facts.ts';
+import { readClusterFacts } from '../../status/read-cluster-facts.ts';
+import { recallFacts } from '../../status/recall-facts.ts';
+import type { RecoveryFacts } from '../recovery-case.ts';
+import { lookAtAccess } from './look-at-access.ts';
+import { lookAtVip } from './look-at-vip.ts';
+
+/** What `status` knows, and what takes longer to ask than that may. */
+export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
+  const { cluster, options, ports, memory, journal } = rack;
+  const {
+    rackFile: { spec },
+    stateDirectory,
+    stop,
+  } = options;
+  const answers = await readClusterFacts({ spec, cluster }, ports.clock);
+  const answering = spec.machines.filter(
+    ({ role }, at) => role === 'controlplane' && told(answers.machines[at]?.talos) !== undefined,
+  );
+  const slowOf = (entry: MachineSpec) =>
+    cluster.talos(entry, (client) => readSlowSyncs(client, ports.clock.now().getTime(), stop)).catch(() => []);
+  const [machines, vip, slow] = await Promise.all([
+    Promise.all(answers.machines.map((machine) => findElsewhere(rack, machine))),
+    lookAtVip(rack, answering),
+    Promise.all(answering.map(async (entry) => [entry.name, await slowOf(entry)] as const)),
+  ]);
+  const names = spec.machines.map(({ name }) => name);
+  return {
+    ...{ ...answers, machines, vip },
+    memory: await recallFacts(`${stateDirectory}/journal.jsonl`, spec, ports),
+    restore: memory.restore.stage(),
+    rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
+    installing: names.filter((name) => memory.installOf(name).isUncertain),
+    badAccess: await lookAtAccess(rack),
+    slowSyncs: new Map(slow),
+  };
+}
+
+/** Without its config a machine is at the address that DHCP gave it. A successor that waits there says nothing of the one before it. */
+async function findElsewhere(rack: OpenRack, machine: MachineFacts): Promise<MachineFacts> {
+  const { rackFile, stop } = rack.options;
+  if (!isSilent(machine.talos)) return machine;
+  const entry = ensureMachine(rackFile.spec, machine.name);
+  const slot = slotOf(rack, entry);
+  if (isRemoved(rack, entry.name) || (slot.past.isConfirmed && isOtherMachine(slot))) return machine;
+  const seen = await machineFinder({ ...rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
+  return seen?.mode === 'maintenance' ? { ...machine, talos: { ...seen, stage: 'maintenance' } } : machine;
+}

@@ -1,0 +1,35 @@
+import { digText } from '../../../cluster/index.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { resourceKinds } from '../../../talos/index.ts';
+import { findServing } from '../../reboot/beside-vip.ts';
+
+export interface VipFacts {
+  /** The control planes that have the shared address on a link. */
+  readonly holders: readonly string[];
+  /** No Kubernetes answers there, and these control planes serve it at their own addresses. */
+  readonly servedOnlyBy: readonly string[];
+}
+
+/** Who has the shared address, and whether it leads to Kubernetes. Who is silent has nothing. */
+export async function lookAtVip(
+  { cluster, options: { rackFile, stop } }: OpenRack,
+  controlPlanes: readonly MachineSpec[],
+): Promise<VipFacts> {
+  const has = (entry: MachineSpec) =>
+    cluster
+      .talos(entry, (client) => client.cosiList(resourceKinds.addressStatuses, { signal: stop }))
+      .then(
+        (all) => all.some(({ spec }) => digText(spec, 'address')?.split('/')[0] === rackFile.spec.network.vip),
+        () => false,
+      );
+  const [held, isServed, serving] = await Promise.all([
+    Promise.all(controlPlanes.map(has)),
+    cluster.kube((client) => client.readyz(stop)).catch(() => false),
+    findServing(cluster, controlPlanes, stop),
+  ]);
+  return {
+    holders: controlPlanes.filter((_, at) => held[at]).map(({ name }) => name),
+    servedOnlyBy: isServed ? [] : serving.map(({ name }) => name),
+  };
+}

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { compareVolumes } from './compare-volumes.ts';
+
+it('tells volumes that were made and deleted after the backup, and takes no pool or snapshot for one', () => {
+  const pool = ['control', 'linstor_my--data-thin', 'linstor_my--data-thin-tpool', 'linstor_my--data-thin_tmeta'];
+  const of = (...names: string[]) => [...pool, ...names.map((name) => `linstor_my--data-${name}`)];
+  const devices = new Map([
+    ['a', of('pvc--kept_00000', 'pvc--kept.meta_00000', 'pvc--new_00000', 'pvc--gone_00000_snapshot--1')],
+    ['b', of('pvc--new_00000')],
+  ]);
+  expect(compareVolumes(['pvc-kept', 'pvc-gone'], devices)).toEqual([
+    'pvc-new is on a, b, and not in the backup',
+    'pvc-gone is in the backup, and on no machine',
+  ]);
+  expect(compareVolumes(['pvc-kept', 'pvc-new'], devices)).toEqual([]);
+});

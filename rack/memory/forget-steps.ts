@@ -1,0 +1,13 @@
+import type { Journal } from '../../core/journal/journal.ts';
+
+/** These steps count as never begun from now on, one after another. */
+export async function forgetSteps(
+  journal: Pick<Journal, 'pastOf' | 'append'>,
+  steps: readonly string[],
+  reason: string,
+): Promise<void> {
+  for (const step of steps) {
+    const { uncertain, confirmed } = journal.pastOf(step);
+    if (uncertain || confirmed) await journal.append({ type: 'step.permitted', step, reason });
+  }
+}

@@ -1,0 +1,33 @@
+import type { TalosNode } from './talos-node.ts';
+
+/** What a machine with `time-servers-gone` still reaches. */
+export const spareTimeServer = '192.0.2.123';
+
+const etcdOf = ({ host, systemDisk }: TalosNode) => host.fabric.etcd.byId(systemDisk?.install?.etcd?.clusterId ?? 0n);
+
+/** What can befall a machine while it runs. The last three show with its next boot. */
+export const ailments = {
+  'etcd-corrupt': (node) => void etcdOf(node)?.alarms.push({ memberId: node.etcdMemberId ?? 0n, alarm: 'CORRUPT' }),
+  'slow-while-leading'(node) {
+    if (etcdOf(node)?.leader?.id !== node.etcdMemberId) return;
+    for (const took of ['1.26s', '3.25s', '1.8s'])
+      node
+        .logOf('etcd')
+        .write(JSON.stringify({ level: 'warn', ts: node.host.clock.now(), msg: 'slow fdatasync', took }));
+  },
+  'keeps-vip': (node) => node.change({ heldVip: node.config?.vip }),
+  'deaf-on-vip'(node) {
+    node.isDeafOnVip = node.heldVip !== undefined;
+  },
+  'new-volume': (node) => void node.mappedDevices.push('linstor_data-pvc--new_00000'),
+  'etcd-damaged'({ systemDisk }) {
+    if (systemDisk?.install?.etcd !== undefined)
+      systemDisk.install.etcd = { ...systemDisk.install.etcd, isDamaged: true };
+  },
+  'state-lost': (node) => node.systemDisk?.erasePartition('STATE'),
+  'time-servers-gone'({ host }) {
+    host.time.onlyServer = spareTimeServer;
+  },
+} satisfies Record<string, (node: TalosNode) => void>;
+
+export type SimAilment = keyof typeof ailments;

@@ -1,0 +1,154 @@
+import { mkdtemp, open, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { chooseMembers } from '../../../agent/backup/choose-members.ts';
+import { corruptMemberPlan } from '../../../agent/mend-member/corrupt-member-plan.ts';
+import { corruptMembers } from '../../../agent/mend-member/corrupt-members.ts';
+import type { MemberSite } from '../../../agent/mend-member/member-site.ts';
+import { stuckMemberPlan } from '../../../agent/mend-member/stuck-member-plan.ts';
+import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { Journal } from '../../../core/journal/journal.ts';
+import { runPlan } from '../../../core/plan/run-plan.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import { minutes, seconds } from '../../../core/values/millis.ts';
+import { talosFailed } from '../../../talos/wire/talos-faults.ts';
+import { applyStep } from '../../fakes/apply-step.ts';
+import { MemoryFiles } from '../../fakes/memory-files.ts';
+import { type RealMember, startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
+import { statusOfMember, talosOfMember } from '../../interop/talos-of-member.ts';
+import { scaledClock } from '../../lab/time/scaled-clock.ts';
+import { buildControlPlane } from './start-control-plane.ts';
+
+const address = '127.104.0.5';
+const clock = scaledClock(nodeClock, 30);
+const { signal } = new AbortController();
+const soon = { timeout: 60_000, interval: 250 };
+let program: string;
+let directory: string;
+let members: readonly RealMember[] = [];
+
+beforeAll(async () => {
+  program = await buildControlPlane();
+});
+afterEach(async () => {
+  await stopEtcd(members);
+  await rm(directory, { recursive: true, force: true });
+});
+
+const memberOf = (name: string) => members.find((one) => one.name === name)!;
+const idOf = async (name: string) => (await statusOfMember(memberOf(name))).memberId;
+const listed = async () =>
+  (await talosOfMember(memberOf('cp-1'), members).etcdMembers()).map(({ hostname }) => hostname).toSorted();
+
+/** etcd 3.6 with the check of its data that Talos turns on, and without its own care for the majority: that is to be ours. */
+async function start(count: number): Promise<MemberSite> {
+  directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
+  const names = Array.from({ length: count }, (_, at) => `cp-${at + 1}`);
+  const flags = [
+    '--feature-gates=CompactHashCheck=true',
+    '--compact-hash-check-time=1s',
+    '--strict-reconfig-check=false',
+    '--election-timeout=3000',
+    '--backend-batch-limit=1',
+  ];
+  members = await startEtcd(names, { address, directory, flags, command: [program, 'etcd-member'] });
+  for (const one of members) if (one.name !== 'cp-1') await talosOfMember(one, members).etcdForfeitLeadership();
+  return {
+    controlPlanes: names.map((name, at) => ({
+      name,
+      role: 'controlplane',
+      address: `127.104.1.${at + 1}`,
+      disk: { serial: name },
+    })),
+    async talos({ name }, use) {
+      const member = memberOf(name);
+      const failed = (reason: string) => talosFailed({ at: name, call: 'etcd', reason });
+      if (member.child.killed) throw failed('it does not answer');
+      return use(talosOfMember(member, members)).catch((thrown: unknown) => Promise.reject(failed(String(thrown))));
+    },
+    backup: { newest: async () => clock.now().toISOString(), take: async () => undefined, clock },
+    clock,
+  };
+}
+
+/** The codes of the faults that ended it. */
+async function run(plan: Plan): Promise<readonly string[]> {
+  const journal = await Journal.open('journal.jsonl', { files: new MemoryFiles(), clock });
+  const { failed } = await runPlan({
+    plan,
+    journal,
+    clock,
+    emit: () => undefined,
+    pollEvery: seconds(20),
+    pause: signal,
+    stop: signal,
+  });
+  return failed.map(({ fault }) => fault.code);
+}
+
+/** Its five minutes are over at the second look. */
+function impatient(site: MemberSite): MemberSite {
+  let looks = 0;
+  return { ...site, clock: { monotonic: () => minutes(3 * looks++) } };
+}
+
+describe('real members of etcd', { timeout: 180_000 }, () => {
+  it('of five: a learner that sticks goes; one that was killed goes, and not while another is frozen; one that votes stays', async () => {
+    const site = impatient(await start(5));
+    const drop = (name: string, id: bigint) => run(stuckMemberPlan({ id, name }, site));
+    const dead = await idOf('cp-5');
+    expect(await drop('cp-5', dead)).toEqual(['agent/member-votes-again']);
+
+    await stopEtcd([memberOf('cp-5')]);
+    const frozen = memberOf('cp-4').child.pid!;
+    process.kill(frozen, 'SIGSTOP');
+    expect(await drop('cp-5', dead)).toEqual(['installer/quorum-in-danger']);
+    expect(await listed()).toHaveLength(5);
+    process.kill(frozen, 'SIGCONT');
+    await vi.waitFor(() => memberOf('cp-4').etcdctl('put', 'back', 'again'), soon);
+    expect(await drop('cp-5', dead)).toEqual([]);
+
+    const said = await memberOf('cp-1').etcdctl(
+      'member',
+      'add',
+      'cp-5',
+      '--learner',
+      '--peer-urls=http://127.104.1.5:2380',
+    );
+    expect(await listed()).toHaveLength(5);
+    expect(await drop('a member without a name', BigInt(`0x${/Member +(\w+) added/.exec(said)?.[1]}`))).toEqual([]);
+    expect(await listed()).toEqual(['cp-1', 'cp-2', 'cp-3', 'cp-4']);
+  });
+
+  it('of three: the leader, in whose file a byte was changed, leaves, and the others take writes again with the right data', async () => {
+    const site = await start(3);
+    const { etcdctl } = memberOf('cp-2');
+    await etcdctl('put', '/registry/secrets/a', 'the right data');
+    await etcdctl('put', '/registry/secrets/b', 'later');
+    await memberOf('cp-1').etcdctl('defrag');
+    const file = await open(join(directory, 'cp-1/member/snap/db'), 'r+');
+    for (const { index } of (await file.readFile('latin1')).matchAll(/right data/g)) await file.write('n', index);
+    await file.close();
+    expect(await memberOf('cp-1').etcdctl('get', '/registry/secrets/a')).toContain('the night data');
+    await etcdctl('compact', '--physical', '3');
+    const id = await idOf('cp-1');
+    await vi.waitFor(
+      async () => expect(corruptMembers((await statusOfMember(memberOf('cp-2'))).errors)).toEqual([id]),
+      soon,
+    );
+    await expect(etcdctl('put', 'a', 'b')).rejects.toThrow(/corrupt cluster/);
+    await etcdctl('snapshot', 'save', join(directory, 'meanwhile.db'));
+    const sources = await chooseMembers(site.controlPlanes, site.talos, signal);
+    expect(sources.map(({ entry }) => entry.name)).toEqual(['cp-2', 'cp-3']);
+
+    const planFor = async (at: number) =>
+      corruptMemberPlan({ id: await idOf(`cp-${at + 1}`), name: `cp-${at + 1}`, entry: site.controlPlanes[at] }, site);
+    expect(await run(await planFor(1))).toEqual(['installer/quorum-in-danger']);
+    const plan = await planFor(0);
+    await expect(applyStep(plan.at(-1)!)).rejects.toThrow('still has a member that it calls corrupt');
+    expect(await run(plan)).toEqual([]);
+    await etcdctl('put', 'a', 'b');
+    expect(await etcdctl('get', '/registry/secrets/a')).toContain('the right data');
+  });
+});

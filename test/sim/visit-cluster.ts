@@ -1,0 +1,57 @@
+import { parse, stringify } from 'yaml';
+import { expectExit } from './expect-exit.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from './resize-rack.ts';
+import type { Site } from './start-site.ts';
+import { visitSite } from './visit-site.ts';
+
+interface RackText {
+  machines: { name: string; address: string }[];
+}
+
+/**
+ * A cluster that runs, and more control planes that lie in the store room, one unless `spares` says otherwise. `putSpareInto` writes the next of them
+ * into an entry of the rack file, switches it on, and gives its name in the simulated rack.
+ */
+export function visitCluster(
+  number: number,
+  { spares = 1, ...size }: RackSize & { readonly spares?: number },
+  visit: (site: Site, putSpareInto: (name: string) => Promise<string>) => Promise<void>,
+): Promise<void> {
+  const all = { ...size, controlPlanes: size.controlPlanes + spares };
+  const stored = Array.from({ length: spares }, (_, at) => `cp-${size.controlPlanes + at + 1}`);
+  let entries: RackText['machines'] = [];
+  const changeFile = (text: string) => {
+    entries = (parse(resizeRackFile(text, all)) as RackText).machines;
+    return resizeRackFile(text, size);
+  };
+  return visitSite(
+    number,
+    { speed: 60, change: (scenario) => resizeScenario(scenario, all), changeFile },
+    async (site) => {
+      for (const name of stored) await site.rack.machine(name).powerOff();
+      expectExit(await site.up(), 0);
+      await visit(site, async (name) => {
+        const taken = stored.shift() ?? 'none is left';
+        const spare = entries.find((one) => one.name === taken);
+        await site.changeFile((text) => {
+          const file = parse(text) as RackText;
+          file.machines = file.machines.map((one) =>
+            one.name === name ? { ...spare, name, address: one.address } : one,
+          );
+          return stringify(file);
+        });
+        site.rack.machine(taken).powerOn();
+        return taken;
+      });
+    },
+  );
+}
+
+/** Of the newest etcd, by name; a learner has a `?`. */
+export function membersAt(site: Site): readonly string[] {
+  const all = site.rack.statistics().etcdMembers;
+  return all
+    .filter(({ clusterId }) => clusterId === all.at(-1)?.clusterId)
+    .map(({ hostname, isLearner }) => `${hostname}${isLearner ? '?' : ''}`)
+    .toSorted();
+}
