@@ -175,6 +175,8 @@ export interface HttpDownloadCall {
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
+  /** Sent in place of `body`. */
+  readonly bytes?: Uint8Array<ArrayBuffer>;
   /** Sent in place of `body`, with its length. */
   readonly file?: ReadableFile;
 }

@@ -1,6 +1,9 @@
 /** The installer room: from a rack file and the machines that come up to a running cluster. */
 
-export { probeImage } from './checks/probes/probe-image.ts';
+export { platformArtifact } from './artifact/platform-artifact.ts';
+export { pushArtifact } from './artifact/push-artifact.ts';
+export { resolveDigest } from './artifact/resolve-digest.ts';
+export { readFluxManifest } from './plan/read-flux-manifest.ts';
 export { type PlanFile, parsePlanFile } from './plan-file/plan-file.ts';
 export { planMissing } from './plan-file/plan-file-faults.ts';
 export { runApply } from './run-apply.ts';

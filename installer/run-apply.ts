@@ -7,6 +7,7 @@ import type { Approval } from '../rack/run/approve-plan.ts';
 import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { operate } from '../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
+import { servingPlatform } from './artifact/serving-platform.ts';
 import { ensureOverride } from './checks/override.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
@@ -33,7 +34,7 @@ export const runApply = (options: ApplyOptions, ports: RackPorts): Promise<ExitC
   runOnRack(
     { ...options, rackFile: giveFingerprints(options.rackFile, comparedIn(options.file.plan)) },
     ports,
-    applyJob,
+    (complete) => servingPlatform(applyJob(complete)),
     options.discoveryTimeout,
   );
 

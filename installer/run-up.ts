@@ -4,6 +4,7 @@ import type { Approval } from '../rack/run/approve-plan.ts';
 import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { operate } from '../rack/run/operate.ts';
 import { runOnRack } from '../rack/run/run-on-rack.ts';
+import { servingPlatform } from './artifact/serving-platform.ts';
 import { parseOverrides } from './checks/override.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
@@ -22,18 +23,20 @@ export const runUp = (given: UpOptions, ports: RackPorts): Promise<ExitCode> =>
     given,
     ports,
     (options) =>
-      operate({
-        isFixed: () => true,
-        async steps(open) {
-          parseOverrides(options);
-          return unpreparedPlan(open);
-        },
-        async propose(open) {
-          ensureNoneJoins(open);
-          const planOf = await wholeInstall(open);
-          const overrides = parseOverrides(options);
-          return proposeInstall(open, { ...options, overrides, planOf, ...handedOff(open) });
-        },
-      }),
+      servingPlatform(
+        operate({
+          isFixed: () => true,
+          async steps(open) {
+            parseOverrides(options);
+            return unpreparedPlan(open);
+          },
+          async propose(open) {
+            ensureNoneJoins(open);
+            const planOf = await wholeInstall(open);
+            const overrides = parseOverrides(options);
+            return proposeInstall(open, { ...options, overrides, planOf, ...handedOff(open) });
+          },
+        }),
+      ),
     given.discoveryTimeout,
   );

@@ -6,6 +6,7 @@ export { AssetCache, type CachePorts } from './assets/asset-cache.ts';
 export { lockFileName, readLock } from './assets/asset-lock.ts';
 export { type AssetSite, type AssetState, listAssets, pullAssets, verifyAssets } from './assets/pull-assets.ts';
 export { registerSchematic } from './assets/register-schematic.ts';
+export { encodeTarHeader, tarBlockBytes, tarPadding } from './assets/tar-header.ts';
 export { type CommandLines, type Ukis } from './decision/boot-file.ts';
 export { admitStrangers, type BootIntent } from './decision/decide-boot.ts';
 export { type BootClient } from './decision/identify-client.ts';

@@ -155,6 +155,7 @@ export const suites: readonly Suite[] = [
         isThere: () => pythonWith('jsonschema') !== undefined,
       },
       binary('git', 'git'),
+      binary('docker-registry', 'docker-registry'),
       binary('setpriv', 'util-linux'),
     ],
     runs: { project: 'peers' },

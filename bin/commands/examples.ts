@@ -58,6 +58,8 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'plan install': ['plan install', 'plan install lab.yaml --out friday.plan.yaml'],
   'plan upgrade': ['plan upgrade', 'plan upgrade lab.yaml --only os --out friday.plan.yaml'],
   'platform render': ['platform render', 'platform render lab.yaml --to ../fleet/lab'],
+  'platform push': ['platform push', 'platform push lab.yaml --from ../fleet/lab'],
+  'platform diff': ['platform diff', 'platform diff lab.yaml -o json'],
   'platform status': ['platform status', 'platform status lab.yaml -w'],
   'platform images': ['platform images', 'platform images -o name > images.txt'],
   'tenant new': [

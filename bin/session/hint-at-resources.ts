@@ -11,8 +11,16 @@ export async function hintAtResources(
   folder: string,
   world: Pick<World, 'files' | 'workingDirectory' | 'out' | 'env'>,
 ): Promise<void> {
+  if (!(await lacksResource(to, folder, world))) return;
+  printLines(world, [`${join(to, 'kustomization.yaml')} does not name it yet: add \`- ${folder}\` to its resources.`]);
+}
+
+export async function lacksResource(
+  to: string,
+  folder: string,
+  world: Pick<World, 'files' | 'workingDirectory'>,
+): Promise<boolean> {
   const own = await world.files.readText(resolve(world.workingDirectory, to, 'kustomization.yaml'));
   const named = own?.split('\n').map((line) => /^\s*- *["']?(?:\.\/)?([^\s"']+?)\/?["']?\s*$/.exec(line)?.[1]);
-  if (named === undefined || named.includes(folder)) return;
-  printLines(world, [`${join(to, 'kustomization.yaml')} does not name it yet: add \`- ${folder}\` to its resources.`]);
+  return named !== undefined && !named.includes(folder);
 }

@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
 import { problemsOf } from '../../test/catalog/definition-problems.ts';
+import { everyOrder } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
+import { cozystackPackage } from '../cozystack/cozystack-package.ts';
 import { platformLayers } from '../delivery/layers.ts';
-import type { KubeObject } from '../kube/kube-object.ts';
+import { dig, type KubeObject } from '../kube/kube-object.ts';
 import { catalog } from './catalog.ts';
 import { platformFacts } from './platform-facts.ts';
 
@@ -39,6 +41,25 @@ describe('the catalog', () => {
       const values = leavesOf(component.values?.(platformFacts(rack, catalog)) ?? {});
       expect(values.filter((path) => path.length > 0 && !hasValue(path))).toEqual([]);
     }
+  });
+
+  it('gives Cozystack only values that its platform has', () => {
+    const values = leavesOf(
+      dig(cozystackPackage(rackWith({ profile: 'cozystack' })), 'spec', 'components', 'platform', 'values'),
+    );
+    expect(values).toContainEqual(['networking', 'podGateway']);
+    expect(values.filter((path) => !chartFacts('cozystack').hasValue(path))).toEqual([]);
+  });
+
+  it('keeps whatever defines a kind that tenants have objects of: they would go with its definition', () => {
+    const groups = everyOrder(everything).map(({ apiVersion }) => apiVersion.split('/')[0] ?? '');
+    const defining = withSource.filter(({ id }) =>
+      chartFacts(id).objects.some(
+        ({ kind, name }) => kind === 'CustomResourceDefinition' && groups.some((group) => name.endsWith(`.${group}`)),
+      ),
+    );
+    expect(defining.map(({ id }) => id)).toContain('kubevirt');
+    expect(defining.filter(({ isKept }) => !isKept).map(({ id }) => id)).toEqual([]);
   });
 
   it('would notice a value that a chart does not have', () => {

@@ -23,13 +23,14 @@ const rowOf = (one: Component) => {
     license,
     needs.join(', '),
     smallestProfile(one) ?? 'by `with`',
+    one.isKept ? 'stays' : 'goes',
   ];
 };
 
 it('is in docs/platform.md as the catalog has it', async () => {
   const rows = [
-    ['component', 'what it is for', 'version', 'licence', 'needs', 'from profile'],
-    ['---', '---', '---', '---', '---', '---'],
+    ['component', 'what it is for', 'version', 'licence', 'needs', 'from profile', 'when left out later'],
+    ['---', '---', '---', '---', '---', '---', '---'],
     ...catalog.map(rowOf),
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');

@@ -42,7 +42,9 @@ export interface Component {
   readonly node?: NodeNeeds;
   /** Every image that it runs, those of its `config` too, as far as they are known. */
   readonly images: readonly string[];
-  /** Volumes or the network of others are lost with it: Flux leaves it running when it is no longer in the platform. */
+  /** Releases that its operator fetches by itself, as `NAME:VERSION` in a mirror. */
+  readonly providers?: (facts: PlatformFacts) => readonly string[];
+  /** Data, machines or the network of others are lost with it: Flux leaves it running when it is no longer in the platform. */
   readonly isKept?: true;
   /** How long it may take to get ready; 10 when left out. */
   readonly minutes?: number;
@@ -87,6 +89,10 @@ export interface ObjectReference {
 export interface NodeNeeds {
   /** Of the Image Factory: `siderolabs/drbd`. */
   readonly extensions?: readonly string[];
+  /** The subnet of pods is at least as wide as this: 20 for a /20. */
+  readonly longestPodPrefix?: number;
+  /** Addresses that it takes for itself on each node. */
+  readonly ownSubnet?: string;
   /** A patch of the Talos config of every machine. */
   readonly config?: Readonly<Record<string, unknown>>;
 }

@@ -1,3 +1,4 @@
+import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { usualPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
@@ -26,6 +27,8 @@ export interface PlatformFacts {
   readonly copies: number;
   /** Ranges for Services of type LoadBalancer. */
   readonly serviceAddresses: readonly string[];
+  /** Where charts come from when they do not come from the internet. */
+  readonly mirror: PlatformSettings['source'];
   /** Whether a component is in the platform, too. */
   readonly has: (component: string) => boolean;
   /** So many replicas as are wished, or as many as there are nodes for them. */
@@ -70,6 +73,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     pools: pools.filter((pool) => pool.nodes > 0),
     copies: spec.storage?.replicas ?? 3,
     serviceAddresses: platform?.serviceAddresses ?? [],
+    mirror: platform?.source,
     has: (component) => ids.has(component),
     replicas: (wished) => Math.max(1, Math.min(wished, nodes)),
     voters: nodes < 3 ? 1 : 3,

@@ -13,6 +13,8 @@ const distro = [
 /** What each profile begins with; what these need comes along. */
 export const profiles: Readonly<Record<PlatformSettings['profile'], readonly string[]>> = {
   none: [],
+  // It has a catalog of its own.
+  cozystack: [],
   minimal,
   distro,
   full: [

@@ -38,13 +38,20 @@ describe('selectComponents', () => {
   });
 });
 
+const ourNames: Readonly<Record<string, string>> = {
+  kubeovn: 'kube-ovn',
+  'gateway-api-crds': 'gateway-api',
+  'grafana-operator': 'grafana',
+  'capi-providers-cpprovider': 'cluster-api',
+};
+
 /** `release: what it needs`, of Cozystack 1.6.2. */
 const cozystack = new Map(
   readFileSync(new URL('../../test/catalog/cozystack-order.txt', import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map((line) => {
-      const [release = '', needs = ''] = line.split(':');
+      const [release = '', needs = ''] = line.replace(/[\w-]+/g, (name) => ourNames[name] ?? name).split(':');
       return [release, needs.trim().split(' ')] as const;
     }),
 );
@@ -55,7 +62,7 @@ describe('the order', () => {
     const ids = components.map(({ id }) => id);
     const pairs = ids.flatMap((id) => (cozystack.get(id) ?? []).map((need) => [need, id] as const));
     const both = pairs.filter(([need]) => ids.includes(need));
-    expect(both.length).toBeGreaterThan(3);
+    expect(both.length).toBeGreaterThan(40);
     for (const [need, id] of both) expect(ids.indexOf(need), `${need} before ${id}`).toBeLessThan(ids.indexOf(id));
   });
 });

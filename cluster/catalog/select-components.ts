@@ -17,7 +17,7 @@ export interface SelectedPlatform {
 
 /** The components that a rack file asks for, with all that they need, and what of it contradicts itself. */
 export function selectComponents(platform: PlatformSettings | undefined, cni: 'none' | 'flannel'): SelectedPlatform {
-  if (platform === undefined) return { components: [], problems: [] };
+  if (platform === undefined || platform.profile === 'cozystack') return { components: [], problems: [] };
   const problems: PlatformProblem[] = [];
   const refuse = (path: readonly (string | number)[], message: string) =>
     problems.push({ path: ['platform', ...path], message });

@@ -81,6 +81,7 @@ function chartSource(id: string, { repository, name, version, folder }: Chart, m
         ref: { tag: version.replaceAll('+', '_') },
         layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
         ...(mirror?.insecure ? { insecure: true } : {}),
+        ...(mirror?.caSecret === undefined ? {} : { certSecretRef: { name: mirror.caSecret } }),
         ...(mirror?.secret === undefined ? {} : { secretRef: { name: mirror.secret } }),
       },
     },

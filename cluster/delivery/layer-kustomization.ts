@@ -6,17 +6,23 @@ import type { Layer } from './layers.ts';
 import { referenceTo } from './read-objects.ts';
 
 /** What Flux has to know of a layer, or of anything else that is applied and ready together. */
-export interface Applied extends Pick<Layer, 'id' | 'objects' | 'needs' | 'ready' | 'watches'> {
+export interface Applied extends Pick<Layer, 'id' | 'objects' | 'needs' | 'ready' | 'watches' | 'manifest'> {
   readonly component: Pick<Component, 'minutes' | 'isKept'>;
 }
 
 /** The Kustomization by which Flux applies a layer from `path` of the source that the cluster was handed to it with. */
 export function layerKustomization(layer: Applied, path: string, sourceKind: string, partOf = 'platform'): KubeObject {
-  const { id, component, objects, needs, ready, watches } = layer;
+  const { id, component, objects, needs, ready, watches, manifest } = layer;
   return {
     apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
     kind: 'Kustomization',
-    metadata: { name: id, namespace: fluxNamespace, labels: { 'app.kubernetes.io/part-of': partOf } },
+    metadata: {
+      name: id,
+      namespace: fluxNamespace,
+      labels: { 'app.kubernetes.io/part-of': partOf },
+      // Nothing else in the cluster tells which release of it was applied.
+      ...(manifest === undefined ? {} : { annotations: { 'rackwright.dev/manifest': manifest.version } }),
+    },
     spec: {
       interval: '10m',
       retryInterval: '1m',

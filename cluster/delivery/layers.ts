@@ -58,7 +58,7 @@ export function layersWithoutVolumes(layers: readonly Layer[]): readonly Layer[]
 }
 
 /** What the operator says of the values of a component. */
-function ownValues({ platform }: RackSpec, id: string): HelmValues {
+export function ownValues({ platform }: RackSpec, id: string): HelmValues {
   const own = platform?.values[id] ?? {};
   if (typeof own === 'string') throw new Error(`the values ${own} were not loaded`);
   return own;

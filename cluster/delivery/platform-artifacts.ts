@@ -1,10 +1,12 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Component } from '../catalog/component.ts';
+import { platformFacts } from '../catalog/platform-facts.ts';
 import { selectComponents } from '../catalog/select-components.ts';
+import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
 
 /** Something that has to be in a mirror for a platform to be installed from it. */
 export interface Artifact {
-  readonly kind: 'image' | 'chart' | 'manifest';
+  readonly kind: 'image' | 'chart' | 'manifest' | 'provider';
   /** Where it has its home. */
   readonly reference: string;
   /** `undefined` where its project names it by a tag only. */
@@ -12,9 +14,21 @@ export interface Artifact {
   readonly component: string;
 }
 
-/** Everything that the platform of a rack file is made of. What operators start later by themselves is not known here. */
-export const platformArtifacts = ({ platform, cluster }: RackSpec): readonly Artifact[] =>
-  selectComponents(platform, cluster.cni).components.flatMap((one) => [...sourcesOf(one), ...imagesOf(one)]);
+/**
+ * Everything that the platform of a rack file is made of, with the images in the manifest of `flux`. What operators start later by
+ * themselves is not known here.
+ */
+export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): readonly Artifact[] {
+  const { components } = selectComponents(spec.platform, spec.cluster.cni);
+  const facts = platformFacts(spec, components);
+  const containers = flux.flatMap((one) => digList(one, 'spec', 'template', 'spec', 'containers'));
+  const providersOf = ({ id: component, providers }: Component) =>
+    (providers?.(facts) ?? []).map((reference): Artifact => ({ kind: 'provider', reference, component }));
+  return [
+    ...imagesOf({ id: 'flux', images: containers.flatMap((one) => digText(one, 'image') ?? []) }),
+    ...components.flatMap((one) => [...sourcesOf(one), ...providersOf(one), ...imagesOf(one)]),
+  ];
+}
 
 function sourcesOf({ id: component, chart, manifest }: Component): Artifact[] {
   const { digest } = chart ?? {};
@@ -37,7 +51,7 @@ function sourcesOf({ id: component, chart, manifest }: Component): Artifact[] {
 /** The file that a mirror has a manifest in: one a component. */
 export const manifestName = ({ id, manifest }: Component): string => `${id}-${manifest?.version ?? ''}.yaml`;
 
-const imagesOf = ({ id: component, images }: Component): Artifact[] =>
+const imagesOf = ({ id: component, images }: Pick<Component, 'id' | 'images'>): Artifact[] =>
   images.map((image) => {
     const [reference = image, digest] = image.split('@');
     return { kind: 'image', reference, ...(digest === undefined ? {} : { digest }), component };

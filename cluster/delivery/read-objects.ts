@@ -1,9 +1,20 @@
 import type { ObjectReference } from '../catalog/component.ts';
 import type { ReadyRule } from '../catalog/ready-rule.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
-import { type KubeObject, nameOf } from '../kube/kube-object.ts';
+import { digList, digText, type KubeObject, nameOf } from '../kube/kube-object.ts';
 import type { Readiness } from '../kube/readiness.ts';
 import { objectReadiness } from './object-readiness.ts';
+
+export type Reading = Readiness & { readonly since?: string };
+
+/** With the time at which the object was made, or at which it last changed its mind about being ready. */
+export function readingOf(object: KubeObject, is: Readiness): Reading {
+  const said = digList(object, 'status', 'conditions').find((one) =>
+    /^(Ready|Available)$/.test(digText(one, 'type') ?? ''),
+  );
+  const since = digText(said, 'lastTransitionTime') ?? digText(object, 'metadata', 'creationTimestamp');
+  return is.kind === 'ready' || since === undefined ? is : { ...is, since };
+}
 
 /** Whether all of these objects are there and ready, or what is wrong with one that is not: first with one that is stalled. */
 export async function readObjects(
@@ -11,11 +22,11 @@ export async function readObjects(
   client: Pick<KubeClient, 'get'>,
   signal?: AbortSignal,
   rules: readonly ReadyRule[] = [],
-): Promise<Readiness> {
+): Promise<Reading> {
   const found = await Promise.all(
-    wished.map(async ({ apiVersion, kind, name, namespace }): Promise<Readiness> => {
+    wished.map(async ({ apiVersion, kind, name, namespace }): Promise<Reading> => {
       const object = await client.get(apiVersion, kind, name, namespace, signal);
-      if (object !== undefined) return objectReadiness(object, rules);
+      if (object !== undefined) return readingOf(object, objectReadiness(object, rules));
       const metadata = { name, ...(namespace === undefined ? {} : { namespace }) };
       return { kind: 'waiting', reason: `${nameOf({ kind, metadata })} is not there` };
     }),

@@ -3,8 +3,9 @@ import { rackWith } from '../../test/catalog/rack-with.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { Readiness } from '../kube/readiness.ts';
+import { judgePlatform, renderWait } from './judge-platform.ts';
 import { platformLayers } from './layers.ts';
-import { judgePlatform, readPlatform } from './read-platform.ts';
+import { readPlatform } from './read-platform.ts';
 
 const layers = platformLayers(rackWith({}));
 const judged = (readings: Readonly<Record<string, Readiness>>) =>
@@ -48,7 +49,8 @@ describe('readPlatform', () => {
     spec: { replicas: 1 },
     status: { conditions, phase: 'Bound', replicas: 1, updatedReplicas: 1, availableReplicas: 1 },
   });
-  const cluster = (isThere: (kind: string, name: string) => boolean): Pick<KubeClient, 'get'> => ({
+  const cluster = (isThere: (kind: string, name: string) => boolean): Pick<KubeClient, 'get' | 'list'> => ({
+    list: async () => [],
     get: async (apiVersion, kind, name) => (isThere(kind, name) ? well(apiVersion, kind, name) : undefined),
   });
 
@@ -69,6 +71,42 @@ describe('readPlatform', () => {
       id: 'metallb',
       says: expect.stringContaining('rackwright platform render') as string,
     });
+  });
+
+  /** A cluster that is well but for these objects, by kind and name. */
+  const but = (odd: Record<string, object | undefined>) => ({
+    list: async () => [],
+    async get(apiVersion: string, kind: string, name: string) {
+      const [key, object] = [`${kind} ${name}`, well(apiVersion, kind, name)];
+      return key in odd ? odd[key] && { ...object, status: odd[key] } : object;
+    },
+  });
+
+  it('says why Flux could not apply what is missing, and for how long', async () => {
+    const refused = {
+      type: 'Ready',
+      status: 'False',
+      reason: 'ReconciliationFailed',
+      message: 'its webhook refuses',
+      lastTransitionTime: '2026-01-01T10:00:00Z',
+    };
+    const odd = {
+      'Kustomization cert-manager-config': { conditions: [refused] },
+      'ClusterIssuer selfsigned': undefined,
+      'HelmRelease linstor': undefined,
+    };
+    const [, linstor] = await readPlatform(rackWith({}), but(odd));
+    expect(renderWait(linstor!, new Date('2026-01-01T10:02:30Z'))).toMatch(
+      /^waits for cert-manager-config: .*its webhook refuses, 2 min$/,
+    );
+  });
+
+  it('does not take a layer for ready that is so of an older revision', async () => {
+    const [worst] = await readPlatform(
+      rackWith({}),
+      but({ 'GitRepository flux-system': { artifact: { revision: 'new' } } }),
+    );
+    expect(worst).toMatchObject({ state: 'busy', says: 'Kustomization cilium: new is not applied yet' });
   });
 
   it('asks for no Kustomization where Flux follows no source', async () => {

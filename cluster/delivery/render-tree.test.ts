@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { problemsOf } from '../../test/catalog/definition-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
+import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
 import { renderTree } from './render-tree.ts';
 
@@ -66,23 +67,49 @@ describe('renderTree', () => {
     ]);
   });
 
-  it('differs with a mirror in nothing but where charts come from', () => {
-    const source = { charts: 'oci://mirror.lab/charts', insecure: true, secret: 'mirror' };
-    const [online, mirrored] = [treeOf({}), treeOf({ source })];
-    const settled = ({ kind, metadata, spec }: KubeObject) => {
-      if (/Repository$/.test(kind)) return undefined;
-      const { chart: _chart, chartRef: _reference, ...others } = (spec ?? {}) as Record<string, unknown>;
-      return { kind, metadata, spec: others };
+  describe('with a mirror', () => {
+    const all = { with: catalog.map(({ id }) => id) };
+    const source = {
+      charts: 'oci://mirror.lab/charts',
+      manifests: 'https://mirror.lab/files',
+      insecure: true,
+      secret: 'mirror',
+      caSecret: 'ca',
     };
-    expect([...mirrored].map(([path, objects]) => [path, objects.map(settled)])).toEqual(
-      [...online].map(([path, objects]) => [path, objects.map(settled)]),
-    );
-    const sources = [...mirrored.values()].flat().filter(({ kind }) => /Repository$/.test(kind));
-    expect(sources.length).toBeGreaterThan(3);
-    for (const one of sources) {
-      expect(problemsOf(one)).toEqual([]);
-      expect(one).toMatchObject({ spec: { insecure: true, secretRef: { name: 'mirror' } } });
-      expect(dig(one, 'spec', 'url')).toMatch(/^oci:\/\/mirror\.lab\/charts\/[a-z-]+$/);
-    }
+    const [online, mirrored] = [treeOf(all), treeOf({ ...all, source })];
+    const isSource = ({ kind }: KubeObject) => kind.endsWith('Repository');
+
+    it('differs in nothing but where charts, manifests and providers come from', () => {
+      const origins = ['chart', 'chartRef', 'fetchConfig', 'configSecret'];
+      const settled = (object: KubeObject) => ({
+        ...object,
+        resources: digList(object, 'resources').map((one) => String(one).replace(/^https:.*/, 'a manifest')),
+        spec: Object.entries(object['spec'] ?? {}).filter(([key]) => !origins.includes(key)),
+      });
+      const rest = (tree: typeof online) =>
+        [...tree].map(([path, objects]) => [path, objects.filter((one) => !isSource(one)).map(settled)]);
+      // A list of health checks names the source by its kind.
+      expect(rest(mirrored)).toEqual(
+        JSON.parse(JSON.stringify(rest(online)).replaceAll('HelmRepository', 'OCIRepository')),
+      );
+    });
+
+    it('has each chart in the same version, with the credentials and the authority of the mirror', () => {
+      for (const { id, chart } of catalog.filter((one) => one.chart !== undefined)) {
+        const one = mirrored.get(`platform/${id}/objects.yaml`)?.find(isSource);
+        expect(problemsOf(one!)).toEqual([]);
+        expect(one?.['spec']).toMatchObject({
+          ...{ url: `${source.charts}/${chart!.name}`, ref: { tag: chart!.version } },
+          ...{ insecure: true, secretRef: { name: 'mirror' }, certSecretRef: { name: 'ca' } },
+        });
+      }
+    });
+
+    it('names no host outside of the cluster but the mirror', () => {
+      const hosts = JSON.stringify([...mirrored]).match(/(?<=(https?|oci):\/\/)[\w.-]+/g) ?? [];
+      expect(new Set(hosts.filter((host) => !host.endsWith('.svc.cluster.local')))).toEqual(new Set(['mirror.lab']));
+      const [core] = mirrored.get('platform/cluster-api-config/objects.yaml') ?? [];
+      expect(dig(core, 'spec', 'fetchConfig', 'oci')).toBe('http://mirror.lab/charts/provider-cluster-api:v1.10.1');
+    });
   });
 });

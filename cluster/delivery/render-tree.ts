@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Component } from '../catalog/component.ts';
+import type { KubeObject } from '../kube/kube-object.ts';
 import { layerKustomization } from './layer-kustomization.ts';
 import { type Layer, namespaceMarks, platformLayers } from './layers.ts';
 import { manifestName } from './platform-artifacts.ts';
@@ -16,13 +17,21 @@ const remarks = ['Made by `rackwright platform render`, which writes it anew: ch
 export function renderTree(spec: RackSpec): readonly TreeFile[] {
   const layers = platformLayers(spec);
   if (layers.length === 0) return [];
-  const { kind, pathOf } = inSource(spec);
-  const kustomizations = layers.map((layer) => layerKustomization(layer, pathOf(`platform/${layer.id}`), kind));
   return [
     treeFile('platform/kustomization.yaml', remarks, [listOfResources(['layers.yaml'])]),
-    treeFile('platform/layers.yaml', remarks, kustomizations),
+    treeFile(
+      'platform/layers.yaml',
+      remarks,
+      layers.map((layer) => kustomizationOf(layer, spec)),
+    ),
     ...layers.flatMap((layer) => layerFiles(layer, spec.platform?.source?.manifests)),
   ];
+}
+
+/** What applies a layer from its folder of that tree. */
+export function kustomizationOf(layer: Layer, spec: RackSpec): KubeObject {
+  const { kind, pathOf } = inSource(spec);
+  return layerKustomization(layer, pathOf(`platform/${layer.id}`), kind);
 }
 
 function layerFiles({ id, component, objects, manifest }: Layer, mirror: string | undefined): TreeFile[] {

@@ -9,6 +9,8 @@ export interface FluxArrangement {
   /** `none`: Flux runs before the pod network, which it will install. */
   readonly cni: 'none' | 'flannel';
   readonly dnsDomain: string;
+  /** It is to install a platform, and so is a Flux of 2.8 or newer. */
+  readonly hasPlatform?: boolean;
 }
 
 /**
@@ -18,9 +20,13 @@ export interface FluxArrangement {
  * loopback only are left out; NetworkPolicies stay, and do not hold for a pod on the host network.
  * Fault `flux/manifest-unusable`.
  */
-export function arrangeFlux(objects: readonly KubeObject[], { cni, dnsDomain }: FluxArrangement): KubeObject[] {
+export function arrangeFlux(
+  objects: readonly KubeObject[],
+  { cni, dnsDomain, hasPlatform = false }: FluxArrangement,
+): KubeObject[] {
+  const flags = [takingOver, ...(hasPlatform ? [mendingAtOnce] : [])];
   const inDomain = objects.map((object) =>
-    object.kind === 'Deployment' ? takingOver(withDomain(object, dnsDomain)) : object,
+    object.kind === 'Deployment' ? withKustomizeFlags(withDomain(object, dnsDomain), flags) : object,
   );
   if (cni === 'flannel') return inDomain;
 
@@ -77,11 +83,16 @@ function withDomain(object: KubeObject, domain: string): KubeObject {
  * What `up` has applied and a repository holds later belongs to the repository alone: else a field that is taken out there would
  * stay (kustomize-controller, `--override-manager`).
  */
-function takingOver(deployment: KubeObject): KubeObject {
+const takingOver = `--override-manager=${fieldManager}`;
+
+/** Else the revision that mends a layer is not looked at before the broken one has used up its ten minutes. */
+const mendingAtOnce = '--feature-gates=CancelHealthCheckOnNewRevision=true';
+
+function withKustomizeFlags(deployment: KubeObject, flags: readonly string[]): KubeObject {
   if (deployment.metadata.name !== 'kustomize-controller') return deployment;
   const copy = structuredClone(deployment);
   for (const container of digList(copy, 'spec', 'template', 'spec', 'containers') as { args?: string[] }[]) {
-    container.args = [...(container.args ?? []), `--override-manager=${fieldManager}`];
+    container.args = [...(container.args ?? []), ...flags];
   }
   return copy;
 }

@@ -20,6 +20,9 @@ export function fluxObjects(source: FluxSource): { source: KubeObject; kustomiza
         url: source.url,
         ref: source.kind === 'OCIRepository' ? { tag: source.tag } : { branch: source.branch },
         ...(source.kind === 'OCIRepository' && source.insecure ? { insecure: true } : {}),
+        ...(source.kind === 'OCIRepository' && source.caSecret !== undefined
+          ? { certSecretRef: { name: source.caSecret } }
+          : {}),
         ...(source.secret === undefined ? {} : { secretRef: { name: source.secret } }),
       },
     },

@@ -76,7 +76,12 @@ export const rackShape = z.strictObject({
   machines: z.array(machineEntry).default([]).describe('The machines that are named one by one.'),
   flux: z
     .strictObject({
-      manifest: z.string().min(1).describe('Flux’s release manifest (install.yaml), relative to the rack file.'),
+      manifest: z
+        .string()
+        .min(1)
+        .describe(
+          'Flux’s release manifest (install.yaml), or that of Cozystack for its profile, relative to the rack file.',
+        ),
       source: fluxSource
         .optional()
         .describe('What Flux installs the remaining layers from; when left out, `up` installs the platform once.'),

@@ -6,13 +6,12 @@ import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import type { KeepConfig } from '../../rack/memory/config-keeper.ts';
 import { installStepId } from '../../rack/memory/machine-past.ts';
 import type { TalosClient } from '../../talos/index.ts';
+import { type HandOffSite, handOffPlan } from '../hand-off/hand-off-plan.ts';
 import { type BootstrapEtcd, bootstrapEtcd, joinEtcd } from '../steps/bootstrap-etcd.ts';
 import { checkEtcd } from '../steps/check-etcd.ts';
-import { checkApi, checkNodes, checkNodesReady, checkSystemPods } from '../steps/check-kubernetes.ts';
+import { checkApi, checkNodes, checkSystemPods } from '../steps/check-kubernetes.ts';
 import { checkMachineHealth, type ReadVitals } from '../steps/check-machine-health.ts';
-import { type HandOff, handOffToFlux } from '../steps/hand-off-to-flux.ts';
 import { type InstallMachine, installMachine } from '../steps/install-machine.ts';
-import { type InstallPlatform, installPlatform, platformStepId } from '../steps/install-platform.ts';
 import { type KeepSecrets, keepSecrets } from '../steps/keep-secrets.ts';
 import { mendSettings } from '../steps/mend-settings.ts';
 import { type WriteAccessFile, writeAccessFile } from '../steps/write-access-file.ts';
@@ -38,11 +37,8 @@ export interface InstallSite {
   readonly ownClock: Gate;
 }
 
-/** What Flux is, what it follows, and the layers that are to be ready. */
-export type FluxPlan = Pick<HandOff, 'manifest' | 'objects'> & Pick<InstallPlatform, 'layers'>;
-
 /** From machines in maintenance mode to a cluster that Flux takes over: read it from top to bottom. */
-export function installPlan(site: InstallSite, flux: FluxPlan): Plan {
+export function installPlan(site: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run'>): Plan {
   const { spec, secrets, machine, vitals, etcd, etcdCluster, talosconfig, kubeconfig, kube } = site;
   const gates = [site.ownClock];
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');
@@ -82,15 +78,6 @@ export function installPlan(site: InstallSite, flux: FluxPlan): Plan {
     checkEtcd({ ask: (signal) => etcdCluster(controlPlanes, signal), after: ['join-etcd'] }),
     checkNodes({ kube, spec, after: ['kubernetes-api', 'etcd-health', ...health.map((step) => step.id)] }),
     ...(spec.cluster.cni === 'none' ? [] : [checkSystemPods({ kube, after: ['nodes'] })]),
-    ...handOffToFlux({ kube, ...flux, after: [spec.cluster.cni === 'none' ? 'nodes' : 'system-pods'] }),
-    ...installPlatform({
-      kube,
-      layers: flux.layers,
-      isFollowed: flux.objects !== undefined,
-      after: [flux.objects === undefined ? 'flux/controllers' : 'flux/hand-off'],
-    }),
-    ...(flux.layers.some(({ id }) => id === 'network')
-      ? [checkNodesReady({ kube, spec, after: [platformStepId('network')] })]
-      : []),
+    ...handOffPlan({ spec, kube, ...flux, after: [spec.cluster.cni === 'none' ? 'nodes' : 'system-pods'] }),
   ];
 }

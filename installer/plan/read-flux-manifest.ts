@@ -1,4 +1,4 @@
-import { arrangeFlux, type KubeObject, parseManifests } from '../../cluster/index.ts';
+import { arrangeFlux, isCozystack, type KubeObject, parseManifests, platformLayers } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
@@ -12,12 +12,30 @@ const manifestMissing = defineFault<{ path: string }>('installer/flux-manifest-m
     'Put the install.yaml of a Flux release there (one download, kept with the rack file), or correct flux.manifest.',
 });
 
-/** Flux's manifest as it is to be applied on this cluster. Faults: `installer/flux-manifest-missing`, `kube/not-a-manifest`. */
+const otherManifest = defineFault<{ path: string; isOfCozystack: boolean }>('installer/manifest-of-other-profile', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ path, isOfCozystack }) => `${path} is ${isOfCozystack ? '' : 'not '}the installer of Cozystack`,
+  state: () => 'Nothing was started.',
+  remedy: () =>
+    'With platform.profile: cozystack, flux.manifest names cozystack-operator-talos.yaml of its release; with any other, install.yaml of Flux.',
+});
+
+/**
+ * What brings Flux, as it is to be applied on this cluster. Faults: `installer/manifest-of-other-profile`,
+ * `installer/flux-manifest-missing`, `kube/not-a-manifest`.
+ */
 export async function readFluxManifest(
   { spec, path }: { spec: RackSpec; path: string },
   files: Pick<Files, 'readText'>,
 ): Promise<readonly KubeObject[]> {
   const text = await files.readText(path);
   if (text === undefined) throw manifestMissing({ path });
-  return arrangeFlux(parseManifests(text, path), { cni: spec.cluster.cni, dnsDomain: spec.cluster.dnsDomain });
+  const objects = parseManifests(text, path);
+  const isOfCozystack = objects.some(
+    ({ kind, metadata }) => kind === 'Deployment' && metadata.name === 'cozystack-operator',
+  );
+  if (isOfCozystack !== isCozystack(spec)) throw otherManifest({ path, isOfCozystack });
+  if (isOfCozystack) return objects;
+  return arrangeFlux(objects, { ...spec.cluster, hasPlatform: platformLayers(spec).length > 0 });
 }

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { fluxObjects, layersWithoutVolumes, platformLayers } from '../../cluster/index.ts';
+import { isCozystack, platformLayers, servedAt } from '../../cluster/index.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { type InstallSite, installPlan } from './install-plan.ts';
@@ -7,15 +7,14 @@ import { openSite } from './install-site.ts';
 import { readFluxManifest } from './read-flux-manifest.ts';
 
 /** The steps of a whole install, which alone reads Flux' manifest. Faults as of `readFluxManifest`. */
-export async function wholeInstall({ options, ports }: OpenRack): Promise<(site: InstallSite) => Plan> {
+export async function wholeInstall({ options, ports, run }: OpenRack): Promise<(site: InstallSite) => Plan> {
   const { spec } = options.rackFile;
   const path = resolve(options.directory, spec.flux.manifest);
   const manifest = await readFluxManifest({ spec, path }, ports.files);
-  const { source } = spec.flux;
-  const objects = source === undefined ? undefined : fluxObjects(source);
-  const layers = layersWithoutVolumes(platformLayers(spec));
-  return (site) => installPlan(site, { manifest, objects, layers });
+  return (site) => installPlan(site, { manifest, run });
 }
+
+const untilMoved = ', whose source is no longer served: name a lasting one as flux.source, and run this again';
 
 /** How a whole install ends, and what to do next: a platform that waits for volumes goes on only with a pool for them. */
 export function handedOff({ accessFiles, options: { rackFile } }: Pick<OpenRack, 'accessFiles' | 'options'>) {
@@ -23,7 +22,7 @@ export function handedOff({ accessFiles, options: { rackFile } }: Pick<OpenRack,
   const hasDataDisks = spec.machines.some(({ storage = [] }) => storage.length > 0);
   const isWaiting = hasDataDisks && platformLayers(spec).some(({ id }) => id === 'storage');
   return {
-    done: 'handed off to Flux',
+    done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : untilMoved}`,
     next: isWaiting ? `rackwright storage apply ${file}` : `kubectl --kubeconfig ${accessFiles.kubeconfig} get nodes`,
   };
 }

@@ -1,4 +1,4 @@
-/** One member of a tar archive (POSIX.1-1988 ustar): only plain files with short names. */
+/** One member of a tar archive (POSIX.1-1988 ustar): only plain files. */
 export interface TarMember {
   readonly name: string;
   readonly sizeBytes: number;
@@ -10,11 +10,12 @@ export const tarBlockBytes = 512;
 export const tarPadding = (sizeBytes: number): number => (tarBlockBytes - (sizeBytes % tarBlockBytes)) % tarBlockBytes;
 
 export function encodeTarHeader({ name, sizeBytes }: TarMember): Uint8Array {
-  if (name.length > 99) throw new RangeError(`${name} is too long a name for a tar member`);
+  const [folder, rest] = splitName(name);
   const block = new Uint8Array(tarBlockBytes);
   const put = (at: number, text: string) => block.set(new TextEncoder().encode(text), at);
   const octal = (value: number, digits: number) => `${value.toString(8).padStart(digits, '0')}\0`;
-  put(0, name);
+  put(0, rest);
+  put(345, folder);
   put(100, octal(0o644, 7));
   put(108, octal(0, 7));
   put(116, octal(0, 7));
@@ -42,7 +43,18 @@ export function decodeTarHeader(block: Uint8Array): TarMember | 'end' | undefine
   if (!/^[0-7]+$/.test(checksum) || Number.parseInt(checksum, 8) !== sumOf(counted)) return undefined;
   const size = text(124, 12).trim();
   if (!/^[0-7]+$/.test(size) || !['0', ''].includes(text(156, 1))) return undefined;
-  return { name: text(0, 100), sizeBytes: Number.parseInt(size, 8) };
+  const folder = text(257, 6) === 'ustar' ? text(345, 155) : '';
+  return { name: `${folder === '' ? '' : `${folder}/`}${text(0, 100)}`, sizeBytes: Number.parseInt(size, 8) };
 }
 
 const sumOf = (bytes: Uint8Array) => bytes.reduce((sum, octet) => sum + octet, 0);
+
+/** A long path lies in two fields, parted at a slash. */
+function splitName(name: string): readonly [folder: string, rest: string] {
+  const parts = name.split('/');
+  for (const at of parts.keys()) {
+    const [folder, rest] = [parts.slice(0, at).join('/'), parts.slice(at).join('/')];
+    if (Buffer.byteLength(folder) <= 155 && Buffer.byteLength(rest) <= 99) return [folder, rest];
+  }
+  throw new RangeError(`${name} is too long a name for a tar member`);
+}

@@ -1,36 +1,87 @@
-import { type Component, selectComponents, storageNeeds, storageProblems } from '../../cluster/index.ts';
+import {
+  type Component,
+  cozystackProblems,
+  isCozystack,
+  nodeNeeds,
+  type PlatformProblem,
+  selectComponents,
+  servedAt,
+  storageProblems,
+} from '../../cluster/index.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-
-interface Problem {
-  readonly path: readonly (string | number)[];
-  readonly message: string;
-}
+import { parseIpv4Subnet, subnetsOverlap } from '../../core/values/ipv4.ts';
 
 /** What `platform` says that cannot be: of itself, and together with the machines that are to carry it. */
-export function platformProblems(spec: RackSpec): readonly Problem[] {
-  const { components, problems: own } = selectComponents(spec.platform, spec.cluster.cni);
-  const problems: Problem[] = [...own, ...storageProblems(spec, components)];
-  if (spec.flux.source === undefined) problems.push(...withoutSource(spec, components));
+export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
+  const { components, problems } = selectComponents(spec.platform, spec.cluster.cni);
+  return [
+    ...problems,
+    ...storageProblems(spec, components),
+    ...(isCozystack(spec) ? cozystackProblems(spec) : sourceProblems(spec, components)),
+    ...mirrorProblems(spec, components),
+    ...subnetProblems(spec),
+    ...extensionProblems(spec),
+  ];
+}
+
+function extensionProblems(spec: RackSpec): PlatformProblem[] {
   const { schematic, installer } = spec.talos;
   // An id or an installer of one's own may have anything built in.
-  if (typeof schematic === 'string' || installer !== undefined) return problems;
+  if (typeof schematic === 'string' || installer !== undefined) return [];
   const built = schematic?.customization?.systemExtensions?.officialExtensions ?? [];
-  const missing = components.flatMap(({ id, node }) =>
-    (node?.extensions ?? [])
+  return nodeNeeds(spec).flatMap(({ id, extensions = [] }) =>
+    extensions
       .filter((extension) => !built.includes(extension))
       .map((extension) => ({ path: ['talos', 'schematic'], message: lacks(extension, id) })),
   );
-  const forPools = storageNeeds(spec, components)
-    .flatMap(({ extensions = [] }) => extensions.filter((extension) => !built.includes(extension)))
-    .map((extension) => ({
-      path: ['talos', 'schematic'],
-      message: `lacks the extension ${extension}, which the pools need; allowed: it, under customization.systemExtensions.officialExtensions`,
-    }));
-  return [...problems, ...missing, ...forPools];
+}
+
+/** A cluster has its subnets for life. */
+function subnetProblems(spec: RackSpec): PlatformProblem[] {
+  const pods = { path: ['cluster', 'podSubnet'], subnet: parseIpv4Subnet(spec.cluster.podSubnet) };
+  const services = { path: ['cluster', 'serviceSubnet'], subnet: parseIpv4Subnet(spec.cluster.serviceSubnet) };
+  const nodes = { path: ['network', 'subnet'], subnet: parseIpv4Subnet(spec.network.subnet) };
+  return nodeNeeds(spec).flatMap(({ id, longestPodPrefix = 32, ownSubnet = '' }) => {
+    const own = parseIpv4Subnet(ownSubnet);
+    const problems = [pods, services, nodes]
+      .filter(({ subnet }) => own !== undefined && subnet !== undefined && subnetsOverlap(own, subnet))
+      .map(({ path }) => ({
+        path,
+        message: `overlaps ${ownSubnet}, which ${id} of the platform takes; allowed: a subnet apart from it`,
+      }));
+    const narrow = `is too narrow for ${id} of the platform; allowed: /${longestPodPrefix} or wider`;
+    return (pods.subnet?.prefixLength ?? 0) > longestPodPrefix
+      ? [...problems, { path: pods.path, message: narrow }]
+      : problems;
+  });
+}
+
+function mirrorProblems({ platform }: RackSpec, components: readonly Component[]): PlatformProblem[] {
+  const online = components.find(({ manifest }) => manifest !== undefined);
+  if (platform?.source === undefined || platform.source.manifests !== undefined || online === undefined) return [];
+  const message = `has no manifests, so ${online.id} would come from the internet; allowed: an address under manifests`;
+  return [{ path: ['platform', 'source'], message }];
+}
+
+function sourceProblems(spec: RackSpec, components: readonly Component[]): PlatformProblem[] {
+  const { source } = spec.flux;
+  if (source === undefined) return withoutSource(spec, components);
+  if (source.kind !== 'OCIRepository' || !source.served) return [];
+  if (components.length === 0) {
+    return [
+      {
+        path: ['flux', 'source', 'served'],
+        message: 'has nothing to serve; allowed: a platform, or a source that others serve',
+      },
+    ];
+  }
+  const message =
+    'cannot be served; allowed: an address and a port of this computer, such as oci://10.0.0.1:5000/platform';
+  return servedAt(source) === undefined ? [{ path: ['flux', 'source', 'url'], message }] : [];
 }
 
 /** What `up` cannot install by itself: nothing at all, what is no chart, and what begins only once there are volumes. */
-function withoutSource({ cluster }: RackSpec, components: readonly Component[]): Problem[] {
+function withoutSource({ cluster }: RackSpec, components: readonly Component[]): PlatformProblem[] {
   const path = ['flux', 'source'];
   if (components.length === 0) {
     return [
@@ -49,6 +100,8 @@ function withoutSource({ cluster }: RackSpec, components: readonly Component[]):
     : [{ path, message: `${what}; allowed: a source, or ${own.id} under platform.without` }];
 }
 
-const lacks = (extension: string, component: string) =>
-  `lacks the extension ${extension}, which ${component} of the platform needs; allowed: ` +
-  `customization: { systemExtensions: { officialExtensions: [${extension}] } }, or ${component} under platform.without`;
+const lacks = (extension: string, component: string | undefined) =>
+  component === undefined
+    ? `lacks the extension ${extension}, which the pools need; allowed: it, under customization.systemExtensions.officialExtensions`
+    : `lacks the extension ${extension}, which ${component} of the platform needs; allowed: ` +
+      `customization: { systemExtensions: { officialExtensions: [${extension}] } }, or ${component} under platform.without`;

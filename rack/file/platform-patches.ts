@@ -1,4 +1,4 @@
-import { selectComponents, storageNeeds } from '../../cluster/index.ts';
+import { nodeNeeds } from '../../cluster/index.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
 /**
@@ -6,9 +6,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
  * operator's own, which win.
  */
 export function withPlatformPatches(spec: RackSpec): RackSpec {
-  const { components } = selectComponents(spec.platform, spec.cluster.cni);
-  const needs = [...components.map(({ node }) => node), ...storageNeeds(spec, components)];
-  const needed = needs.flatMap((node) => (node?.config === undefined ? [] : [{ inline: { ...node.config } }]));
+  const needed = nodeNeeds(spec).flatMap(({ config }) => (config === undefined ? [] : [{ inline: { ...config } }]));
   if (needed.length === 0) return spec;
   return { ...spec, patches: { ...spec.patches, all: [...needed, ...(spec.patches?.all ?? [])] } };
 }

@@ -25,6 +25,7 @@ const usualMinutes: Readonly<Record<string, number>> = {
   kubelet: 1,
   'flux/controllers': 2,
   'flux/hand-off': 2,
+  'cozystack/releases': 25,
 };
 
 export function estimatedMinutes(step: string, learned: LearnedMinutes = new Map()): number {

@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 export interface ChartFacts {
   readonly version: string;
   readonly images: readonly string[];
+  /** Its definitions, workloads, certificates and namespaces. */
+  readonly objects: readonly { readonly kind: string; readonly name: string }[];
   /** Some of its pods are more than the Pod Security level `baseline` lets in. */
   readonly needsPrivileged: boolean;
   /** Whether a path is one of its values, or lies in one that takes anything. */
@@ -20,6 +22,7 @@ export function chartFacts(component: string): ChartFacts {
   return {
     version: all('version')[0]?.[0] ?? '',
     images: all('image').map(([image = '']) => image),
+    objects: all('object').map(([kind = '', name = '']) => ({ kind, name })),
     needsPrivileged: all('needs').length > 0,
     hasValue: (path) =>
       values.has(pathOf(path)) || path.some((_, length) => values.get(pathOf(path.slice(0, length))) === true),

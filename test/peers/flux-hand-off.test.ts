@@ -211,7 +211,7 @@ describe('with objects that are really applied', () => {
       }
     }
     expect(definitions.length).toBeGreaterThan(5);
-    expect(deployments).toHaveLength(2);
+    expect(deployments).toHaveLength(3);
   });
 
   it('is done only when what the source holds is there, however late the source is', async () => {

@@ -26,7 +26,7 @@ function withPlatform(text: string): string {
 }
 
 describe('rackwright up with a platform and without a repository', () => {
-  it('ends with nodes that have a network and every layer in its order, and brings what is wished later', async () => {
+  it('ends with nodes that have a network and every layer in its order, brings what is wished later, and serves a source without tags', async () => {
     const site = await startSite({
       number: 226,
       speed: 20,
@@ -59,8 +59,26 @@ describe('rackwright up with a platform and without a repository', () => {
       const missing = await site.run(['platform', 'status', '-o', 'name'], { isPlain: true });
       expect(missing.out.split('\n')[0]).toBe('layer/metrics-server');
       expectExit(missing, 2);
+      const diff = await site.run(['platform', 'diff'], { isPlain: true });
+      expect(diff.out).toMatch(
+        /^LAYER .*\nmetrics-server +HelmRepository \S+ +add *\nmetrics-server +HelmRelease \S+ +add *\n$/,
+      );
+      expectExit(diff, 2);
       expectExit(await site.up(), 0);
       expectExit(await site.run(['platform', 'status'], { isPlain: true }), 0);
+
+      const source = "source: { kind: OCIRepository, url: 'oci://127.226.0.1:5226/platform', tag: main, served: true }";
+      await site.changeFile((text) => text.replace('flux:', `flux:\n  ${source}`));
+      const statusOf = async (path: string) => (await fetch(`http://127.226.0.1:5226/v2/${path}`)).status;
+      let answers: Promise<number[]> | undefined;
+      await site.up(undefined, {
+        // The simulated Flux reads no artifact, so its layers never come.
+        onEvent: (event, interrupt) => {
+          if (event.type !== 'step.done' || event.step !== 'flux/hand-off') return;
+          answers = Promise.all(['', 'platform/manifests/main'].map(statusOf)).finally(interrupt);
+        },
+      });
+      expect(await answers).toEqual([200, 404]);
     } finally {
       await site.close();
     }

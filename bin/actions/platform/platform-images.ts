@@ -1,7 +1,8 @@
-import { type Artifact, platformArtifacts } from '../../../cluster/index.ts';
+import { resolve as resolvePath } from 'node:path';
+import { type Artifact, platformArtifacts, platformLayers } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { probeImage } from '../../../installer/index.ts';
+import { readFluxManifest, resolveDigest } from '../../../installer/index.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { answer } from '../../session/printing/answer.ts';
@@ -16,9 +17,11 @@ export interface ImagesFlags {
 
 export const platformImages = (path: string, { output, resolve }: ImagesFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
-    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
-    const known = platformArtifacts(spec);
-    if (known.length === 0) throw noPlatform({ path });
+    const { rackFile, directory } = await readRackPlace(path, {}, world);
+    const { spec } = rackFile;
+    if (platformLayers(spec).length === 0) throw noPlatform({ path });
+    const flux = await readFluxManifest({ spec, path: resolvePath(directory, spec.flux.manifest) }, world.files);
+    const known = platformArtifacts(spec, flux);
     const items = resolve ? await Promise.all(known.map((one) => withDigest(one, spec, world))) : known;
     const columns = [
       { head: 'KIND', cell: ({ kind }: Artifact) => kind },
@@ -31,10 +34,7 @@ export const platformImages = (path: string, { output, resolve }: ImagesFlags, w
     return 0;
   });
 
-/** With what its registry, or the mirror of the rack file, calls it now. Helm repositories and files have no such answer. */
-async function withDigest(one: Artifact, { registries }: RackSpec, { askHttp }: World): Promise<Artifact> {
-  const reference = one.reference.replace(/^oci:\/\//, '');
-  if (one.digest !== undefined || reference.includes('://')) return one;
-  const found = await probeImage(reference, registries, askHttp, new AbortController().signal);
-  return found.kind === 'there' && found.digest !== undefined ? { ...one, digest: found.digest } : one;
+async function withDigest(one: Artifact, { registries }: RackSpec, world: World): Promise<Artifact> {
+  const digest = one.digest ?? (await resolveDigest(one, registries, world, new AbortController().signal));
+  return digest === undefined ? one : { ...one, digest };
 }

@@ -1,14 +1,11 @@
-import { type LayerState, readPlatform } from '../../../cluster/index.ts';
+import { type LayerState, readPlatform, renderWait } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
-import { noPlatform } from '../../session/no-platform.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { answer } from '../../session/printing/answer.ts';
 import { lookAgain } from '../../session/printing/look-again.ts';
 import { type Listing, partsOf, printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
+import { openPlatform } from './open-platform.ts';
 
 export interface PlatformStatusFlags {
   readonly output: ListOutput;
@@ -28,23 +25,19 @@ export const isReady = ({ state }: LayerState): boolean => state === 'ready';
 
 /** Fault `bin/no-platform` when the rack file names none. */
 export async function listPlatform(path: string, world: World): Promise<Listing<LayerState>> {
-  const place = await readRackPlace(path, {}, world);
-  const { spec } = place.rackFile;
-  const accessFiles = accessFilesOf(spec, place.directory);
-  const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+  const { spec, kube } = await openPlatform(path, world);
   const items = await kube((client) => readPlatform(spec, client));
-  if (items.length === 0) throw noPlatform({ path });
-  return listingOf(items);
+  return listingOf(items, world.clock.now());
 }
 
-const listingOf = (items: readonly LayerState[]): Listing<LayerState> => ({
+const listingOf = (items: readonly LayerState[], now: Date): Listing<LayerState> => ({
   kind: 'PlatformLayerList',
   items,
   nameOf: ({ id }) => `layer/${id}`,
   columns: [
     { head: 'LAYER', cell: ({ id }) => id },
     { head: 'STATE', cell: ({ state }) => state },
-    { head: 'SAYS', cell: ({ says }) => says },
+    { head: 'SAYS', cell: (layer) => renderWait(layer, now) },
     { head: 'COMPONENT', cell: ({ title }) => title, isWide: true },
   ],
 });

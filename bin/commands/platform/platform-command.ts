@@ -1,8 +1,9 @@
 import type { ImagesFlags } from '../../actions/platform/platform-images.ts';
+import type { PushFlags } from '../../actions/platform/platform-push.ts';
 import type { RenderFlags } from '../../actions/platform/platform-render.ts';
 import type { PlatformStatusFlags } from '../../actions/platform/platform-status.ts';
 import type { AddCommand } from '../../session/cli.ts';
-import { listOutput } from '../../session/parse-options.ts';
+import { type ListOutput, listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright platform`: the layers above Kubernetes. */
@@ -16,6 +17,25 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
     .action(async (path: string, flags: RenderFlags) => {
       const { platformRender } = await import('../../actions/platform/platform-render.ts');
       end(await platformRender(path, flags, world));
+    });
+  platform
+    .command('push')
+    .description('Pushes what Flux is to install to the registry that it follows; asks no machine.')
+    .argument('[rack-file]', 'the rack file', usualRackFile)
+    .option('--from <directory>', 'your own files, such as tenants and services, which go along')
+    .option('--prune', 'push although files of the last push are lacking: Flux removes what they made', false)
+    .action(async (path: string, flags: PushFlags) => {
+      const { platformPush } = await import('../../actions/platform/platform-push.ts');
+      end(await platformPush(path, flags, world));
+    });
+  platform
+    .command('diff')
+    .description('What the rack file would add, change and remove in the cluster; exit code 2 unless nothing.')
+    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .addOption(listOutput())
+    .action(async (path: string, { output }: { output: ListOutput }) => {
+      const { platformDiff } = await import('../../actions/platform/platform-diff.ts');
+      end(await platformDiff(path, output, world));
     });
   platform
     .command('status')
@@ -32,7 +52,7 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
     .description('Every image, chart and manifest that the platform is made of, for a mirror.')
     .argument('[rack-file]', 'the rack file', usualRackFile)
     .addOption(listOutput())
-    .option('--resolve', 'ask registries for the digests that are not pinned', false)
+    .option('--resolve', 'ask their homes for the digests that are not pinned', false)
     .action(async (path: string, flags: ImagesFlags) => {
       const { platformImages } = await import('../../actions/platform/platform-images.ts');
       end(await platformImages(path, flags, world));

@@ -23,6 +23,7 @@ export const certManager: Component = {
       spec: { selfSigned: {} },
     },
   ],
+  ready: [{ apiVersion: 'cert-manager.io/v1', kind: selfSigned.kind, condition: 'Ready' }],
   needs: ['network'],
   images: [
     'quay.io/jetstack/cert-manager-acmesolver:v1.20.2',

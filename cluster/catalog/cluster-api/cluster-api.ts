@@ -1,24 +1,42 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { Component } from '../component.ts';
+import type { PlatformFacts } from '../platform-facts.ts';
 
 const namespace = 'capi-operator-system';
 
 /** Of Cluster API and of what comes with it. */
 const version = 'v1.10.1';
 
-const provider = (kind: string, name: string, version: string): KubeObject => ({
-  apiVersion: 'operator.cluster.x-k8s.io/v1alpha2',
-  kind: `${kind}Provider`,
-  metadata: { name, namespace },
-  spec: { version },
-});
+const providersOf = ({ has }: PlatformFacts) =>
+  [
+    { kind: 'Core', name: 'cluster-api', version },
+    { kind: 'Bootstrap', name: 'kubeadm', version },
+    { kind: 'Bootstrap', name: 'talos', version: 'v0.6.12' },
+    ...(has('kamaji') ? [{ kind: 'ControlPlane', name: 'kamaji', version: 'v0.19.0' }] : []),
+    ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: 'v0.1.10' }] : []),
+  ].map((one) => ({ ...one, artifact: `provider-${one.name}:${one.version}` }));
+
+function providerObjects(facts: PlatformFacts): KubeObject[] {
+  const registry = facts.mirror?.charts.replace('oci://', facts.mirror.insecure ? 'http://' : '');
+  const secret = facts.mirror?.secret;
+  return providersOf(facts).map(({ kind, name, version, artifact }) => ({
+    apiVersion: 'operator.cluster.x-k8s.io/v1alpha2',
+    kind: `${kind}Provider`,
+    metadata: { name, namespace },
+    spec: {
+      version,
+      ...(registry === undefined ? {} : { fetchConfig: { oci: `${registry}/${artifact}` } }),
+      ...(secret === undefined ? {} : { configSecret: { name: secret, namespace: 'flux-system' } }),
+    },
+  }));
+}
 
 export const clusterApi: Component = {
   id: 'cluster-api',
   title: 'Cluster API',
   purpose: 'further clusters as objects, with providers for kubeadm, Talos, Kamaji and KubeVirt',
   license: 'Apache-2.0',
-  note: 'Its operator fetches the providers from GitHub.',
+  note: 'Its operator fetches the providers from GitHub, or from your mirror.',
   chart: {
     repository: 'https://kubernetes-sigs.github.io/cluster-api-operator',
     name: 'cluster-api-operator',
@@ -26,13 +44,8 @@ export const clusterApi: Component = {
     digest: 'fa7f955239d7a4ed2d71844d4af9b3faffd801c8a4686b793eabee61f0a9cd3a',
   },
   namespace: { name: namespace },
-  config: ({ has }) => [
-    provider('Core', 'cluster-api', version),
-    provider('Bootstrap', 'kubeadm', version),
-    provider('Bootstrap', 'talos', 'v0.6.12'),
-    ...(has('kamaji') ? [provider('ControlPlane', 'kamaji', 'v0.19.0')] : []),
-    ...(has('kubevirt') ? [provider('Infrastructure', 'kubevirt', 'v0.1.10')] : []),
-  ],
+  config: providerObjects,
+  providers: (facts) => providersOf(facts).map(({ artifact }) => artifact),
   ready: ['Core', 'Bootstrap', 'ControlPlane', 'Infrastructure'].map((kind) => ({
     apiVersion: 'operator.cluster.x-k8s.io/v1alpha2',
     kind: `${kind}Provider`,
@@ -40,5 +53,13 @@ export const clusterApi: Component = {
   })),
   needs: ['cert-manager'],
   after: ['kamaji', 'kubevirt'],
-  images: ['registry.k8s.io/capi-operator/cluster-api-operator:v0.19.0'],
+  images: [
+    'registry.k8s.io/capi-operator/cluster-api-operator:v0.19.0',
+    `registry.k8s.io/cluster-api/cluster-api-controller:${version}`,
+    `registry.k8s.io/cluster-api/kubeadm-bootstrap-controller:${version}`,
+    'ghcr.io/siderolabs/cluster-api-talos-controller:v0.6.12',
+    'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.19.0',
+    'quay.io/capk/capk-manager:v0.1.10',
+  ],
+  isKept: true,
 };

@@ -9,4 +9,5 @@ export const etcdOperator: Component = {
   namespace: { name: 'etcd-operator' },
   needs: ['cert-manager'],
   images: ['ghcr.io/cozystack/etcd-operator:v0.5.4', 'ghcr.io/kube-rbac-proxy/kube-rbac-proxy:v0.22.0'],
+  isKept: true,
 };

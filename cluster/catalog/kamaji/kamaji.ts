@@ -24,4 +24,5 @@ export const kamaji: Component = {
   }),
   needs: ['cert-manager'],
   images: ['clastix/kamaji:26.3.6-edge'],
+  isKept: true,
 };

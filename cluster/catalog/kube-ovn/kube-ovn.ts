@@ -1,6 +1,9 @@
 import { parseIpv4Subnet, renderIpv4 } from '../../../core/values/ipv4.ts';
 import type { Component } from '../component.ts';
 
+/** Between nodes and pods. */
+const joinSubnet = '100.64.0.0/16';
+
 export const kubeOvn: Component = {
   id: 'kube-ovn',
   title: 'Kube-OVN',
@@ -32,16 +35,31 @@ export const kubeOvn: Component = {
       POD_CIDR: podSubnet,
       POD_GATEWAY: firstHostOf(podSubnet),
       SVC_CIDR: serviceSubnet,
-      JOIN_CIDR: '100.64.0.0/16',
+      JOIN_CIDR: joinSubnet,
     },
   }),
   needs: ['cilium'],
   provides: 'network',
+  node: {
+    longestPodPrefix: 20,
+    ownSubnet: joinSubnet,
+    config: {
+      machine: {
+        // All pods of the cluster are neighbours, and Linux keeps no more than 1,024 of those.
+        sysctls: {
+          'net.ipv4.neigh.default.gc_thresh1': '4096',
+          'net.ipv4.neigh.default.gc_thresh2': '8192',
+          'net.ipv4.neigh.default.gc_thresh3': '16384',
+        },
+      },
+    },
+  },
   images: ['docker.io/kubeovn/kube-ovn:v1.15.10'],
   isKept: true,
 };
 
-function firstHostOf(subnet: string): string {
+/** The gateway of pods. */
+export function firstHostOf(subnet: string): string {
   const parsed = parseIpv4Subnet(subnet);
   return parsed === undefined ? '' : renderIpv4(parsed.network + 1);
 }

@@ -60,4 +60,5 @@ export const kubevirt: Component = {
     'sidecar-shim',
   ].map((name) => `quay.io/kubevirt/${name}:${version}`),
   minutes: 15,
+  isKept: true,
 };

@@ -19,6 +19,14 @@ export const linstor: Component = {
     extensions: ['siderolabs/drbd'],
     config: {
       machine: {
+        // When a node comes back, all of its volumes connect at once.
+        sysctls: {
+          'net.ipv4.tcp_orphan_retries': '3',
+          'net.ipv4.tcp_fin_timeout': '30',
+          'net.core.netdev_max_backlog': '5000',
+          'net.core.netdev_budget': '600',
+          'net.core.netdev_budget_usecs': '8000',
+        },
         kernel: {
           modules: [
             // DRBD would call a helper that Talos does not have, and wait for it.

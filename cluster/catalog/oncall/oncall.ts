@@ -59,4 +59,5 @@ export const oncall: Component = {
   needs: ['grafana', 'postgres-operator', 'redis-operator', 'storage'],
   images: ['grafana/oncall:v1.16.5'],
   minutes: 20,
+  isKept: true,
 };

@@ -25,7 +25,7 @@ devices {
  * What the pools of a rack ask of its machines, beside what these components of its platform do. Nothing for a rack that only protects
  * disks by bare selectors.
  */
-export function storageNeeds(spec: RackSpec, components: readonly Component[]): readonly NodeNeeds[] {
+export function storageNeeds(spec: RackSpec, components: readonly Pick<Component, 'id'>[]): readonly NodeNeeds[] {
   const owners = [...spec.machines, ...Object.values(spec.classes ?? {})];
   const hasLinstor = components.includes(linstor);
   if (!hasLinstor && spec.storage === undefined && !owners.some(namesPools)) return [];

@@ -3,6 +3,9 @@ import { dnsLabel } from './text-forms.ts';
 
 const path = z.string().default('./').describe('Folder in the source.');
 const secret = dnsLabel.optional().describe('Name of a Secret in flux-system with the credentials.');
+export const caSecret = dnsLabel
+  .optional()
+  .describe('Name of a Secret in flux-system whose ca.crt has signed the certificate of the registry.');
 
 /** What Flux installs the remaining layers from. */
 export const fluxSource = z.discriminatedUnion('kind', [
@@ -13,6 +16,11 @@ export const fluxSource = z.discriminatedUnion('kind', [
     path,
     insecure: z.boolean().default(false).describe('The registry speaks HTTP without TLS.'),
     secret,
+    caSecret,
+    served: z
+      .literal(true)
+      .optional()
+      .describe('`up` serves the platform itself while it runs: url is an address and a port of this computer.'),
   }),
   z.strictObject({
     kind: z.literal('GitRepository'),

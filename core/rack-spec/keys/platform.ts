@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { caSecret } from './flux-source.ts';
 import { addressRange, dnsLabel } from './text-forms.ts';
 
 const component = dnsLabel.describe('A component, as docs/platform.md lists them.');
@@ -6,9 +7,9 @@ const component = dnsLabel.describe('A component, as docs/platform.md lists them
 /** The layers above Kubernetes. Which components there are is the catalog's to know: `rack/file` checks their names. */
 export const platformSettings = z.strictObject({
   profile: z
-    .enum(['full', 'distro', 'minimal', 'none'])
+    .enum(['full', 'distro', 'minimal', 'cozystack', 'none'])
     .describe(
-      'minimal: network, storage, certificates, load balancer. distro: the operators of databases and metrics, too. full: virtual machines, further clusters and buckets as well. none: nothing.',
+      'minimal: network, storage, certificates, load balancer. distro: the operators of databases and metrics, too. full: virtual machines, further clusters and buckets as well. cozystack: what the installer of Cozystack brings, in place of all that. none: nothing.',
     ),
   with: z.array(component).default([]).describe('Components beside those of the profile; what they need comes along.'),
   without: z.array(component).default([]).describe('Components of the profile that are left out.'),
@@ -35,6 +36,7 @@ export const platformSettings = z.strictObject({
         .describe('Where the manifests lie that are no charts.'),
       insecure: z.boolean().default(false).describe('The registry speaks HTTP without TLS.'),
       secret: dnsLabel.optional().describe('Name of a Secret in flux-system with the credentials of the registry.'),
+      caSecret,
     })
     .optional()
     .describe('A mirror of charts and manifests; each is fetched from its own home when left out.'),

@@ -1,10 +1,11 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { AskHttp, HttpAnswer } from '../../../core/ports.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { parseChallenge, parseToken } from '../../artifact/registry-challenge.ts';
 import type { ImageAnswer } from './probes.ts';
 
-/** What registries serve a tag or digest as; the answer is only looked at, not read. */
-const accept = [
+/** What registries serve a tag or digest as. */
+export const anyManifest = [
   'application/vnd.oci.image.index.v1+json',
   'application/vnd.oci.image.manifest.v1+json',
   'application/vnd.docker.distribution.manifest.list.v2+json',
@@ -64,7 +65,7 @@ function placesOf(host: string, registries: RackSpec['registries']): readonly st
 
 async function probeAt(url: string, ask: AskHttp, signal: AbortSignal): Promise<ImageAnswer> {
   const head = (headers: Record<string, string>) =>
-    ask({ method: 'HEAD', url, headers: { accept, ...headers } }, signal);
+    ask({ method: 'HEAD', url, headers: { accept: anyManifest, ...headers } }, signal);
   const first = await head({});
   const token = first.status === 401 ? await tokenFor(first, ask, signal) : undefined;
   const answer = token === undefined ? first : await head({ authorization: `Bearer ${token}` });
@@ -74,23 +75,10 @@ async function probeAt(url: string, ask: AskHttp, signal: AbortSignal): Promise<
   return { kind: 'unasked', why: `${new URL(url).host} answers ${answer.status}` };
 }
 
-/** What a registry hands to everybody who asks, named in its refusal: `Bearer realm="…",service="…",scope="…"`. */
+/** What a registry hands to everybody who asks. */
 async function tokenFor({ headers }: HttpAnswer, ask: AskHttp, signal: AbortSignal): Promise<string | undefined> {
-  const challenge = headers['www-authenticate'] ?? '';
-  const word = (name: string) => new RegExp(`${name}="([^"]*)"`).exec(challenge)?.[1];
-  const realm = word('realm');
-  if (!/^bearer /i.test(challenge) || realm === undefined || !URL.canParse(realm)) return undefined;
-  const url = new URL(realm);
-  for (const name of ['service', 'scope']) {
-    const value = word(name);
-    if (value !== undefined) url.searchParams.set(name, value);
-  }
+  const url = parseChallenge(headers['www-authenticate']);
+  if (url === undefined) return undefined;
   const { status, text } = await ask({ method: 'GET', url: url.href }, signal);
-  if (status !== 200) return undefined;
-  try {
-    const { token, access_token: other } = JSON.parse(text) as { token?: unknown; access_token?: unknown };
-    return [token, other].find((one) => typeof one === 'string');
-  } catch {
-    return undefined;
-  }
+  return status === 200 ? parseToken(text) : undefined;
 }

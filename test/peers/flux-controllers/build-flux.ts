@@ -8,11 +8,8 @@ import { buildGo } from '../build-go.ts';
 const run = promisify(execFile);
 const directory = 'flux-controllers';
 
-/** The module files whose versions are those of one release of Flux. */
-const modfiles = {
-  'source-controller': 'go.mod',
-  'kustomize-controller': 'kustomize-controller.mod',
-} as const;
+/** They share one module file, so that what they have in common is compiled once. */
+const names = ['source-controller', 'kustomize-controller', 'helm-controller'];
 
 export interface FluxPrograms {
   /** Paths of Flux' own controllers by name. */
@@ -25,24 +22,24 @@ export interface FluxPrograms {
   readonly source: string;
 }
 
-/** The source and kustomize controllers of Flux 2.9.3, built from their own modules, which no line of ours is part of. */
+/** The source, kustomize and helm controllers of Flux 2.9, built from their own modules, which no line of ours is part of. */
 export async function buildFlux(): Promise<FluxPrograms> {
   const controllers = new Map<string, string>();
   const definitions: KubeObject[] = [];
   const deployments: KubeObject[] = [];
   // One after the other: what the second shares with the first is then built already.
-  for (const [name, modfile] of Object.entries(modfiles)) {
+  for (const name of names) {
     const program = `github.com/fluxcd/${name}`;
-    controllers.set(name, await buildGo(directory, { modfile, program }));
-    const config = join(await folderOf(program, modfile), 'config');
+    controllers.set(name, await buildGo(directory, { program }));
+    const config = join(await folderOf(program), 'config');
     definitions.push(...(await objectsIn(join(config, 'crd/bases'))));
     deployments.push(...(await objectsIn(join(config, 'manager'), /^deployment/)));
   }
   return { controllers, definitions, deployments, source: await buildGo(directory) };
 }
 
-async function folderOf(module: string, modfile: string): Promise<string> {
-  const { stdout } = await run('go', ['mod', 'download', `-modfile=${modfile}`, '-json', module], {
+async function folderOf(module: string): Promise<string> {
+  const { stdout } = await run('go', ['mod', 'download', '-json', module], {
     cwd: resolve('test/peers', directory),
     env: { ...process.env, GOTOOLCHAIN: 'local', GOWORK: 'off', GOFLAGS: '' },
   });

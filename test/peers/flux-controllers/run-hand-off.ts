@@ -3,6 +3,7 @@ import { fluxObjects, type KubeClient, type KubeObject } from '../../../cluster/
 import type { Event } from '../../../core/event.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { type PlanResult, runPlan } from '../../../core/plan/run-plan.ts';
+import type { Plan } from '../../../core/plan/step.ts';
 import type { FluxSource } from '../../../core/rack-spec/rack-spec.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { handOffToFlux } from '../../../installer/steps/hand-off-to-flux.ts';
@@ -23,6 +24,13 @@ interface HandOffSite {
 
 /** Runs these steps of the install's own plan, by its own engine and with a journal of their own, against a cluster. */
 export function runHandOff({ client, manifest }: HandOffSite, source: FluxSource, ids = ['flux/hand-off']): HandOffRun {
+  const plan = handOffToFlux({ kube: (use) => use(client), manifest, objects: fluxObjects(source), after: [] });
+  return runSteps(plan.filter(({ id }) => ids.includes(id)));
+}
+
+/** The same for any steps; what they come after beside each other counts as done. */
+export function runSteps(plan: Plan, { pollEvery = millis(100), files = new MemoryFiles() } = {}): HandOffRun {
+  const ids = plan.map(({ id }) => id);
   const waiting: { sentence: RegExp; tell: (reason: string) => void }[] = [];
   const heard: string[] = [];
   const hear = (event: Event) => {
@@ -31,19 +39,13 @@ export function runHandOff({ client, manifest }: HandOffSite, source: FluxSource
     for (const { sentence, tell } of waiting) if (sentence.test(event.reason)) tell(event.reason);
   };
   const stop = new AbortController();
-  const plan = handOffToFlux({
-    kube: (use) => use(client),
-    manifest,
-    objects: fluxObjects(source),
-    after: [],
-  }).filter(({ id }) => ids.includes(id));
   const run = async () =>
     runPlan({
       plan: plan.map((step) => ({ ...step, after: step.after.filter((id) => ids.includes(id)) })),
-      journal: await Journal.open('/journal', { files: new MemoryFiles(), clock: nodeClock }),
+      journal: await Journal.open('/journal', { files, clock: nodeClock }),
       clock: nodeClock,
       emit: hear,
-      pollEvery: millis(100),
+      pollEvery,
       pause: stop.signal,
       stop: stop.signal,
     });

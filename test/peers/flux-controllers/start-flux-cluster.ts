@@ -83,7 +83,7 @@ function withDefinitions(definitions: readonly KubeObject[]): readonly KubeObjec
   const others = standIn.filter(
     ({ kind, metadata }) => kind !== 'CustomResourceDefinition' || !names.has(metadata.name),
   );
-  return arrangeFlux([...definitions, ...others], { cni: 'none', dnsDomain: 'cluster.local' });
+  return arrangeFlux([...definitions, ...others], { cni: 'none', dnsDomain: 'cluster.local', hasPlatform: true });
 }
 
 function withToken(kubeconfig: string, token: string): string {

@@ -50,7 +50,9 @@ export async function startFluxSource(executable: string): Promise<FluxSourceSer
   const push = (repository: string, tag: string, files: SourceFiles, content: string) =>
     withFiles(files, async (tree) => {
       const flags = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
-      const layer = (await run('tar', ['-C', tree, ...flags, '-czf', '-', '.'], { encoding: 'buffer' })).stdout;
+      const layer = (
+        await run('tar', ['-C', tree, ...flags, '-czf', '-', ...Object.keys(files)], { encoding: 'buffer' })
+      ).stdout;
       const digest = await pushArtifact(`http://127.0.0.1:${port}/v2/${repository}`, tag, layer, content);
       return `${tag}@${digest}`;
     });

@@ -8,13 +8,14 @@ const patience = minutes(10);
 const patienceFor = (sentBytes: number): Millis => millis(patience + Math.ceil(sentBytes / 1000));
 
 /** Asks with the platform's own HTTP client and gives the answer as it comes. */
-export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, file }, signal) => {
+export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, bytes, file }, signal) => {
   const late = AbortSignal.timeout(patienceFor(file?.sizeBytes ?? 0));
   try {
     const answer = await fetch(url, {
       method,
       headers: { 'accept-encoding': 'identity', ...headers, ...lengthOf(file) },
       ...(body === undefined ? {} : { body }),
+      ...(bytes === undefined ? {} : { body: bytes }),
       ...(file === undefined ? {} : { body: ReadableStream.from(file.stream(0, file.sizeBytes)), duplex: 'half' }),
       signal: AbortSignal.any([late, signal]),
     });

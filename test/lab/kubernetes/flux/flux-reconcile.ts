@@ -76,7 +76,7 @@ export function fetchSource(source: KubeObject, store: KubeStore, now: string): 
   const digest = digestOf(url);
   const revision = isGit
     ? `${of('branch') ?? 'master'}@sha1:${digest.slice(0, 40)}`
-    : `${of('tag') ?? 'latest'}@sha256:${digest}`;
+    : (of('digest') ?? `${of('tag') ?? 'latest'}@sha256:${digest}`);
   const path = `${source.kind.toLowerCase()}/${namespace ?? ''}/${name}/${digest.slice(0, isGit ? 40 : 64)}.tar.gz`;
   const artifact = {
     revision,

@@ -82,7 +82,7 @@ const says = (object: KubeObject, type: string) =>
 let read: readonly KubeObject[] | undefined;
 
 /** The real definitions that the chart of a component brings, of the kinds that we make objects of. */
-export function definitionsOf(component: string): readonly KubeObject[] {
+function definitionsOf(component: string): readonly KubeObject[] {
   const group = definedBy[component];
   if (group === undefined) return [];
   const folder = resolve('test/catalog/definitions');

@@ -1,0 +1,16 @@
+import { isCozystack, platformLayers } from '../../../cluster/index.ts';
+import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
+import { noPlatform } from '../../session/no-platform.ts';
+import { secretsAt } from '../../session/paths/secrets-at.ts';
+import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import type { World } from '../../session/world.ts';
+
+/** A rack file and the way into its cluster. Fault `bin/no-platform` when it names no platform. */
+export async function openPlatform(path: string, world: World) {
+  const place = await readRackPlace(path, {}, world);
+  const { spec } = place.rackFile;
+  if (!isCozystack(spec) && platformLayers(spec).length === 0) throw noPlatform({ path });
+  const accessFiles = accessFilesOf(spec, place.directory);
+  const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+  return { spec, kube };
+}

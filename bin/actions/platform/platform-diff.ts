@@ -1,0 +1,33 @@
+import { diffPlatform, type PlatformDifference } from '../../../cluster/index.ts';
+import type { ExitCode } from '../../../core/fault.ts';
+import type { ListOutput } from '../../session/parse-options.ts';
+import { answer } from '../../session/printing/answer.ts';
+import { printLines } from '../../session/printing/print-lines.ts';
+import { type Listing, printListing } from '../../session/printing/print-listing.ts';
+import type { World } from '../../session/world.ts';
+import { openPlatform } from './open-platform.ts';
+
+export const platformDiff = (path: string, output: ListOutput, world: World): Promise<ExitCode> =>
+  answer(world, async () => {
+    const { spec, kube } = await openPlatform(path, world);
+    const items = await kube((client) => diffPlatform(spec, client));
+    if (items.length === 0 && (output === 'table' || output === 'wide')) {
+      printLines(world, [`Flux has the platform as ${path} says it.`]);
+    } else await printListing({ ...listing, items }, output, world);
+    return items.length === 0 ? 0 : 2;
+  });
+
+const listing: Omit<Listing<PlatformDifference>, 'items'> = {
+  kind: 'PlatformDifferenceList',
+  nameOf: ({ layer }) => `layer/${layer}`,
+  columns: [
+    { head: 'LAYER', cell: ({ layer }) => layer },
+    { head: 'OBJECT', cell: ({ object }) => object },
+    { head: 'CHANGE', cell: ({ change }) => change },
+    {
+      head: 'WHAT',
+      cell: ({ field, why, runs = '-', wanted = '-' }) =>
+        field === undefined ? (why ?? '') : `${field}: ${runs} -> ${wanted}`,
+    },
+  ],
+};

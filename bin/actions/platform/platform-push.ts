@@ -1,0 +1,44 @@
+import { resolve } from 'node:path';
+import { platformLayers } from '../../../cluster/index.ts';
+import { defineFault, type ExitCode } from '../../../core/fault.ts';
+import { platformArtifact, pushArtifact } from '../../../installer/index.ts';
+import { lacksResource } from '../../session/hint-at-resources.ts';
+import { noPlatform } from '../../session/no-platform.ts';
+import { answer } from '../../session/printing/answer.ts';
+import { printLines } from '../../session/printing/print-lines.ts';
+import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import type { World } from '../../session/world.ts';
+import { folderUnfit, readOwnFiles } from './read-own-files.ts';
+
+const noRegistry = defineFault<{ path: string }>('bin/no-registry', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ path }) => `flux.source of ${path} names no registry to push to`,
+  state: () => 'Nothing was pushed.',
+  remedy: () => 'Name one of the kind OCIRepository, without `served`. For git there is `rackwright platform render`.',
+});
+
+export interface PushFlags {
+  readonly from?: string;
+  readonly prune: boolean;
+}
+
+export const platformPush = (path: string, { from, prune }: PushFlags, world: World): Promise<ExitCode> =>
+  answer(world, async () => {
+    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
+    const { source } = spec.flux;
+    if (platformLayers(spec).length === 0) throw noPlatform({ path });
+    if (source?.kind !== 'OCIRepository' || source.served) throw noRegistry({ path });
+    if (from !== undefined && (await lacksResource(from, 'platform', world))) {
+      throw folderUnfit({ folder: from, why: 'its kustomization.yaml lacks a line `- platform` among its resources' });
+    }
+    const own = from === undefined ? undefined : await readOwnFiles(resolve(world.workingDirectory, from), world);
+    const artifact = platformArtifact(spec, own);
+    const [user, password] = [world.env['RACKWRIGHT_REGISTRY_USER'], world.env['RACKWRIGHT_REGISTRY_PASSWORD']];
+    const login = user === undefined || password === undefined ? undefined : { user, password };
+    const is = await pushArtifact(artifact, { ...source, login, prune }, world.openHttp, new AbortController().signal);
+    printLines(world, [
+      `${source.url}:${source.tag}@${artifact.manifest.digest}: ${artifact.paths.length} files, ${is}.`,
+    ]);
+    return 0;
+  });

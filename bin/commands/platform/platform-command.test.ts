@@ -1,0 +1,45 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import type { Artifact } from '../../../cluster/index.ts';
+import type { HttpDownloadCall } from '../../../core/ports.ts';
+import { rackText } from '../../../test/catalog/rack-text.ts';
+import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { runCli } from '../../run-cli.ts';
+
+async function worldWith(manifest: string) {
+  const world = new CliWorld();
+  await world.files.writeAtomically('/work/rack.yaml', rackText({ platform: { profile: 'full' } }), 0o644);
+  await world.files.writeAtomically('/work/install.yaml', manifest, 0o644);
+  return world;
+}
+
+it('lists Flux, too, for a mirror, and asks registries, Helm repositories and files for digests', async () => {
+  const world = await worldWith(readFileSync('test/lab/flux-install.yaml', 'utf8'));
+  const index = 'entries: { cert-manager: [{ version: v9, digest: bb }, { version: v1.20.2, digest: aa }] }';
+  Object.assign(world, {
+    askHttp: async () => ({ status: 200, headers: { 'docker-content-digest': 'sha256:cc' }, text: '' }),
+    openHttp: async ({ url }: HttpDownloadCall) => ({
+      status: 200,
+      body: Readable.from([url.endsWith('/index.yaml') ? index : 'file']),
+    }),
+  });
+  expect(await runCli(['platform', 'images', '--resolve', '-o', 'json'], world)).toBe(0);
+  const { items } = JSON.parse(world.said.out) as { items: Artifact[] };
+  expect(items.map(({ component, kind, digest = '-' }) => `${component} ${kind} ${digest}`)).toEqual(
+    expect.arrayContaining([
+      'flux image sha256:cc',
+      'cert-manager chart sha256:aa',
+      `multus manifest sha256:${createHash('sha256').update('file').digest('hex')}`,
+      'objectstorage-controller manifest -',
+      'cluster-api provider -',
+    ]),
+  );
+});
+
+it('does not take the installer of Cozystack for Flux', async () => {
+  const world = await worldWith('{ apiVersion: apps/v1, kind: Deployment, metadata: { name: cozystack-operator } }');
+  expect(await runCli(['platform', 'images'], world)).toBe(4);
+  expect(world.said.err).toContain('is the installer of Cozystack');
+});

@@ -1,0 +1,34 @@
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { firstHostOf } from '../catalog/kube-ovn/kube-ovn.ts';
+import { platformFacts } from '../catalog/platform-facts.ts';
+import { ownValues } from '../delivery/layers.ts';
+import { mergeValues } from '../delivery/merge-values.ts';
+import type { KubeObject } from '../kube/kube-object.ts';
+
+export const isCozystack = ({ platform }: RackSpec): boolean => platform?.profile === 'cozystack';
+
+export const rootPackage = {
+  apiVersion: 'cozystack.io/v1alpha1',
+  kind: 'Package',
+  name: 'cozystack.cozystack-platform',
+};
+
+/** The one object on which the operator of Cozystack 1.x installs all the rest. */
+export function cozystackPackage(spec: RackSpec): KubeObject {
+  const { dnsDomain, podSubnet, serviceSubnet, controlPlanes } = platformFacts(spec, []);
+  const packages = (names: readonly string[] = []) => names.map((one) => `cozystack.${one}`);
+  const ours = {
+    networking: {
+      clusterDomain: dnsDomain,
+      podCIDR: podSubnet,
+      podGateway: firstHostOf(podSubnet),
+      serviceCIDR: serviceSubnet,
+      kubeovn: { MASTER_NODES: controlPlanes.join(',') },
+    },
+    publishing: { apiServerEndpoint: `https://${spec.network.vip}:6443` },
+    bundles: { enabledPackages: packages(spec.platform?.with), disabledPackages: packages(spec.platform?.without) },
+  };
+  const { name, ...kind } = rootPackage;
+  const values = mergeValues(ours, ownValues(spec, 'cozystack'));
+  return { ...kind, metadata: { name }, spec: { variant: 'isp-full', components: { platform: { values } } } };
+}

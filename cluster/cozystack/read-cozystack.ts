@@ -1,0 +1,45 @@
+import type { JudgedLayer } from '../delivery/judge-platform.ts';
+import { type Reading, readingOf } from '../delivery/read-objects.ts';
+import type { KubeClient } from '../kube/kube-client.ts';
+import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
+import { readiness } from '../kube/readiness.ts';
+import { rootPackage } from './cozystack-package.ts';
+
+/** The release of the root Package, which makes all other Packages. */
+const root = { namespace: 'cozy-system', name: 'cozystack-platform' };
+const helm = ['helm.toolkit.fluxcd.io/v2', 'HelmRelease'] as const;
+
+/**
+ * The releases of Cozystack as layers, and each Package that has not made its own yet. A ready Package says only that its releases
+ * exist. Each list is read after what fills it, so that one which is still short is never taken for the whole.
+ */
+export async function readCozystack(client: Pick<KubeClient, 'get' | 'list'>, signal?: AbortSignal) {
+  const first = await client.get(...helm, root.name, root.namespace, signal);
+  const packages = await client.list(rootPackage.apiVersion, rootPackage.kind, undefined, signal);
+  const releases = (await client.list(...helm, undefined, signal)).filter(
+    (one) => packageOf(one) !== undefined && idOf(one.metadata) !== idOf(root),
+  );
+  const objects = [
+    ...packages.filter((one) => readiness(one).kind !== 'ready'),
+    ...(first === undefined ? [] : [first]),
+    ...releases,
+  ];
+  const readings = new Map<string, Reading>(objects.map((one) => [idOf(one.metadata), readingOf(one, readiness(one))]));
+  const layers = objects.map(layerOf);
+  if (first === undefined) {
+    layers.push({ id: idOf(root), component: { title: rootPackage.name }, needs: [rootPackage.name] });
+    readings.set(idOf(root), { kind: 'waiting', reason: `HelmRelease ${idOf(root)} is not there` });
+  }
+  return { layers, readings };
+}
+
+/** Releases of what tenants order belong to no Package. */
+const packageOf = ({ metadata }: KubeObject) => metadata.labels?.['cozystack.io/package'];
+
+const idOf = (named: unknown) => [digText(named, 'namespace'), digText(named, 'name')].filter(Boolean).join('/');
+
+const layerOf = (object: KubeObject): JudgedLayer => ({
+  id: idOf(object.metadata),
+  component: { title: packageOf(object) ?? object.metadata.name },
+  needs: digList(object, 'spec', 'dependsOn').map(idOf),
+});

@@ -1,0 +1,54 @@
+import { minutes } from '../../core/values/millis.ts';
+import { spanBetween } from '../../core/values/timestamp.ts';
+import type { Reading } from './read-objects.ts';
+
+export interface JudgedLayer {
+  readonly id: string;
+  readonly component: { readonly title: string };
+  readonly needs: readonly string[];
+}
+
+/** How a layer is, in words. */
+export interface LayerState {
+  readonly id: string;
+  readonly title: string;
+  /** `failed`: somebody has to act. `waiting`: another layer comes first. `busy`: it is its turn. */
+  readonly state: 'ready' | 'waiting' | 'busy' | 'failed';
+  readonly says: string;
+  /** Since when what holds it up is as it is, by the clock of the cluster. */
+  readonly since?: string;
+}
+
+/** A layer that waits for others tells of the first of them, and of what holds that one up. Pure. */
+export function judgePlatform(
+  layers: readonly JudgedLayer[],
+  readings: ReadonlyMap<string, Reading>,
+): readonly LayerState[] {
+  const isReady = (id: string) => (readings.get(id)?.kind ?? 'ready') === 'ready';
+  const firstNeed = (id: string) => layers.find((one) => one.id === id)?.needs.find((need) => !isReady(need));
+  const chainFrom = (id: string, chain: readonly string[] = []): readonly string[] => {
+    const need = firstNeed(id);
+    return need === undefined || chain.includes(need) ? chain : chainFrom(need, [...chain, need]);
+  };
+  const states = layers.map(({ id, component }): LayerState => {
+    const is = readings.get(id);
+    const named = { id, title: component.title };
+    if (is === undefined || is.kind === 'ready') return { ...named, state: 'ready', says: '' };
+    const chain = chainFrom(id);
+    const root = readings.get(chain.at(-1) ?? id);
+    const why = root === undefined || root.kind === 'ready' ? '' : root.reason;
+    const since = root?.since === undefined ? {} : { since: root.since };
+    if (chain.length > 0)
+      return { ...named, ...since, state: 'waiting', says: `waits for ${chain.join(', which waits for ')}: ${why}` };
+    return { ...named, ...since, state: is.kind === 'stalled' ? 'failed' : 'busy', says: why };
+  });
+  return states.toSorted((one, other) => severity.indexOf(one.state) - severity.indexOf(other.state));
+}
+
+const severity: readonly LayerState['state'][] = ['failed', 'busy', 'waiting', 'ready'];
+
+/** What a layer says, and for how many whole minutes that has been so: a watch prints each line that changes. */
+export function renderWait({ says, since }: LayerState, now: Date): string {
+  const count = Math.floor(spanBetween(since, now.toISOString()) / minutes(1));
+  return count > 0 ? `${says}, ${count} min` : says;
+}

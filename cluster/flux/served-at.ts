@@ -1,0 +1,11 @@
+import type { Endpoint } from '../../core/ports.ts';
+import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
+import { parseIpv4 } from '../../core/values/ipv4.ts';
+
+/** Where `up` serves a source itself; `undefined` for one that others serve, and for an address at which nobody could. */
+export function servedAt(source: FluxSource | undefined): Endpoint | undefined {
+  if (source?.kind !== 'OCIRepository' || !source.served) return undefined;
+  const [, address = '', digits] = /^oci:\/\/([\d.]+):([1-9]\d*)\/[a-z\d]{2,}(-[a-z\d]+)*$/.exec(source.url) ?? [];
+  const port = Number(digits);
+  return parseIpv4(address) === undefined || port > 65_535 ? undefined : { address, port };
+}

@@ -1,0 +1,57 @@
+import { Fault } from '../../core/fault.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { cozystackPackage, isCozystack } from '../cozystack/cozystack-package.ts';
+import { layersWithoutVolumes, platformLayers } from '../delivery/layers.ts';
+import { kustomizationOf } from '../delivery/render-tree.ts';
+import { fieldManager, type KubeClient } from '../kube/kube-client.ts';
+import { type KubeObject, nameOf } from '../kube/kube-object.ts';
+import { diffFields, type FieldDifference } from './diff-fields.ts';
+import { findLeftOver } from './find-left-over.ts';
+
+/** One thing in which a cluster is not as the platform of its rack file. */
+export interface PlatformDifference extends Partial<FieldDifference> {
+  readonly layer: string;
+  readonly object: string;
+  /** `refuse`: the API server would not take it as a change. `leave`: it is not wanted, and nobody removes it. */
+  readonly change: 'add' | 'change' | 'refuse' | 'remove' | 'leave';
+  readonly why?: string;
+}
+
+type Client = Pick<KubeClient, 'get' | 'list' | 'applyFor'>;
+
+/**
+ * What would change if the platform of a rack file were applied now. The API server tells, by dry runs in the name of whoever
+ * applies it: so defaults are no difference, and a value that was taken out is one. Changes nothing.
+ */
+export async function diffPlatform(spec: RackSpec, client: Client): Promise<readonly PlatformDifference[]> {
+  if (isCozystack(spec)) return diffObject('cozystack', cozystackPackage(spec), fieldManager, client);
+  const isFollowed = spec.flux.source !== undefined;
+  const layers = isFollowed ? platformLayers(spec) : layersWithoutVolumes(platformLayers(spec));
+  const manager = isFollowed ? 'kustomize-controller' : fieldManager;
+  const found: PlatformDifference[] = [];
+  for (const layer of layers) {
+    const objects = [...(isFollowed ? [kustomizationOf(layer, spec)] : []), ...layer.objects];
+    found.push(...(await Promise.all(objects.map((one) => diffObject(layer.id, one, manager, client)))).flat());
+  }
+  return [...found, ...(await findLeftOver(layers, client))];
+}
+
+async function diffObject(
+  layer: string,
+  wanted: KubeObject,
+  manager: string,
+  client: Client,
+): Promise<PlatformDifference[]> {
+  const named = { layer, object: nameOf(wanted) };
+  const runs = await client.get(wanted.apiVersion, wanted.kind, wanted.metadata.name, wanted.metadata.namespace);
+  if (runs === undefined) return [{ ...named, change: 'add' }];
+  try {
+    const tried = await client.applyFor(manager, wanted, { isDryRun: true, isForced: true });
+    if ('owners' in tried) return [{ ...named, change: 'refuse', why: `it belongs to ${tried.owners.join(', ')}` }];
+    return diffFields(runs, tried.object).map((one) => ({ ...named, change: 'change', ...one }));
+  } catch (thrown) {
+    if (thrown instanceof Fault && thrown.code === 'kube/rejected')
+      return [{ ...named, change: 'refuse', why: thrown.message }];
+    throw thrown;
+  }
+}

@@ -1,0 +1,54 @@
+import type { Layer } from '../delivery/layers.ts';
+import { fluxNamespace } from '../flux/flux-objects.ts';
+import { fieldManager, type KubeClient } from '../kube/kube-client.ts';
+import { dig, digList, digText, type KubeObject, nameOf } from '../kube/kube-object.ts';
+
+interface LeftOver {
+  readonly layer: string;
+  readonly object: string;
+  readonly change: 'remove' | 'leave';
+}
+
+/** What the cluster has of a platform beside these layers, and whether Flux would remove it. */
+export async function findLeftOver(
+  layers: readonly Layer[],
+  client: Pick<KubeClient, 'list'>,
+): Promise<readonly LeftOver[]> {
+  const kustomizations = await client.list('kustomize.toolkit.fluxcd.io/v1', 'Kustomization', fluxNamespace);
+  const releases = await client.list('helm.toolkit.fluxcd.io/v2', 'HelmRelease', fluxNamespace);
+  const layerOf = ({ metadata }: KubeObject) => layers.find(({ id }) => id === metadata.name);
+  const root = kustomizations.find(({ metadata }) => metadata.name === fluxNamespace);
+  const pruned = dig(root, 'spec', 'prune') === true ? appliedBy(root) : [];
+  const whole = (one: KubeObject): LeftOver => ({
+    layer: one.metadata.name,
+    object: nameOf(one),
+    change: pruned.includes(nameOf(one)) && dig(one, 'spec', 'deletionPolicy') !== 'Orphan' ? 'remove' : 'leave',
+  });
+  return [
+    ...kustomizations
+      .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/part-of'] === 'platform')
+      .flatMap((one) => {
+        const layer = layerOf(one);
+        return layer === undefined ? [whole(one)] : droppedFrom(layer, one);
+      }),
+    ...releases.filter((one) => isAppliedByUs(one) && layerOf(one) === undefined).map(whole),
+  ];
+}
+
+function droppedFrom({ id, objects, manifest }: Layer, kustomization: KubeObject): LeftOver[] {
+  // What a manifest holds is known to Flux alone.
+  if (manifest !== undefined) return [];
+  return appliedBy(kustomization)
+    .filter((name) => objects.every((one) => nameOf(one) !== name))
+    .map((object) => ({ layer: id, object, change: object.startsWith('Namespace ') ? 'leave' : 'remove' }));
+}
+
+/** Flux writes each as NAMESPACE_NAME_GROUP_KIND. */
+const appliedBy = (kustomization: KubeObject | undefined) =>
+  digList(kustomization, 'status', 'inventory', 'entries').map((entry) => {
+    const [namespace = '', name = '', , kind = ''] = digText(entry, 'id')?.split('_') ?? [];
+    return nameOf({ kind, metadata: { name, ...(namespace === '' ? {} : { namespace }) } });
+  });
+
+const isAppliedByUs = (object: KubeObject) =>
+  digList(object, 'metadata', 'managedFields').some((one) => digText(one, 'manager') === fieldManager);

@@ -1,0 +1,73 @@
+import { buffer } from 'node:stream/consumers';
+import { defineFault } from '../../core/fault.ts';
+import type { HttpDownloadCall, OpenHttp } from '../../core/ports.ts';
+import { parseChallenge, parseToken } from './registry-challenge.ts';
+
+export const registryRefused = defineFault<{ url: string; why: string }>('installer/registry-refused', {
+  kind: 'operator',
+  title: ({ url, why }) => `The push to ${url} has failed: ${why}`,
+  state: () => 'The tag names a whole artifact or none; Flux sees no half of one.',
+  remedy: () =>
+    'See that RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD name somebody who may push there, and push again.',
+});
+
+export interface RegistryPlace {
+  /** `oci://HOST/REPOSITORY` */
+  readonly url: string;
+  readonly insecure: boolean;
+  readonly login?: { readonly user: string; readonly password: string } | undefined;
+}
+
+/** `call.url` is relative to the repository. Fault `installer/registry-refused` for a status that is not `expected`. */
+export type AskRegistry = (
+  call: HttpDownloadCall,
+  expected: readonly number[],
+) => Promise<{ readonly status: number; readonly location: string; readonly bytes: Buffer }>;
+
+/** One repository of a registry. The login goes to it and to the giver of tokens that it names, and to nobody else. */
+export function connectRegistry(
+  { url, insecure, login }: RegistryPlace,
+  openHttp: OpenHttp,
+  signal: AbortSignal,
+): AskRegistry {
+  const [host, ...repository] = url.replace(/^oci:\/\/|\/$/g, '').split('/');
+  const server = host === 'docker.io' ? 'registry-1.docker.io' : host;
+  const base = new URL(`${insecure ? 'http' : 'https'}://${server ?? ''}/v2/${repository.join('/')}/`);
+  const basic =
+    login === undefined
+      ? {}
+      : { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
+  let access = {};
+
+  const send = async (call: HttpDownloadCall, to: URL, more: object) => {
+    if (to.protocol !== 'https:' && !insecure)
+      throw registryRefused({ url, why: `it sends us to ${to.origin}, which has no TLS` });
+    const { body, ...answer } = await openHttp(
+      { ...call, url: to.href, headers: { ...call.headers, ...more } },
+      signal,
+    );
+    return { ...answer, bytes: await buffer(body) };
+  };
+  const accessFor = async (challenge: string | undefined) => {
+    const giver = parseChallenge(challenge);
+    if (giver === undefined) return basic;
+    const { status, bytes } = await send({ method: 'GET', url: giver.href }, giver, basic);
+    const token = parseToken(bytes.toString());
+    if (token === undefined) throw registryRefused({ url, why: `${giver.host} gives no token (${status})` });
+    return { authorization: `Bearer ${token}` };
+  };
+
+  return async (call, expected) => {
+    const to = new URL(call.url, base);
+    const isOwn = to.origin === base.origin;
+    let answer = await send(call, to, isOwn ? access : {});
+    if (answer.status === 401 && isOwn) {
+      access = await accessFor(answer.headers['www-authenticate']);
+      answer = await send(call, to, access);
+    }
+    const { status, headers, bytes } = answer;
+    if (expected.includes(status)) return { status, bytes, location: new URL(headers['location'] ?? '', to).href };
+    const [, words = ''] = /"message": ?"([^"]{0,200})/.exec(bytes.toString()) ?? [];
+    throw registryRefused({ url, why: `${call.method} ${to.pathname} is answered with ${status} ${words}`.trim() });
+  };
+}

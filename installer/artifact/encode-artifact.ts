@@ -1,0 +1,44 @@
+import { createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import { encodeTarHeader, tarBlockBytes, tarPadding } from '../../pxe/index.ts';
+
+/** Content by path. */
+export type ArtifactFiles = ReadonlyMap<string, Uint8Array>;
+
+export interface ArtifactPart {
+  readonly mediaType: string;
+  readonly digest: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
+/** Files in the form in which Flux takes them from a registry. */
+export interface OciArtifact {
+  readonly paths: readonly string[];
+  readonly manifest: ArtifactPart;
+  /** Lists the paths, so that the next push can tell what it would take away. */
+  readonly config: ArtifactPart;
+  readonly layer: ArtifactPart;
+}
+
+/** Equal files give an equal digest: nothing in it tells when or by whom it was made. */
+export function encodeArtifact(files: ArtifactFiles): OciArtifact {
+  const sorted = [...files].toSorted(([one], [other]) => (one < other ? -1 : 1));
+  const paths = sorted.map(([path]) => path);
+  const members = sorted.flatMap(([name, bytes]) => [
+    encodeTarHeader({ name, sizeBytes: bytes.length }),
+    bytes,
+    new Uint8Array(tarPadding(bytes.length)),
+  ]);
+  const archive = Buffer.concat([...members, new Uint8Array(2 * tarBlockBytes)]);
+  const layer = partOf('application/vnd.cncf.flux.content.v1.tar+gzip', gzipSync(archive));
+  const config = partOf('application/vnd.cncf.flux.config.v1+json', Buffer.from(JSON.stringify({ paths })));
+  const mediaType = 'application/vnd.oci.image.manifest.v1+json';
+  const manifest = { schemaVersion: 2, mediaType, config: describe(config), layers: [describe(layer)] };
+  return { paths, manifest: partOf(mediaType, Buffer.from(JSON.stringify(manifest))), config, layer };
+}
+
+export const digestOf = (bytes: Uint8Array): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
+
+const partOf = (mediaType: string, bytes: ArtifactPart['bytes']) => ({ mediaType, digest: digestOf(bytes), bytes });
+
+const describe = ({ mediaType, digest, bytes }: ArtifactPart) => ({ mediaType, digest, size: bytes.length });

@@ -1,0 +1,50 @@
+import { Readable } from 'node:stream';
+import { describe, expect, it } from 'vitest';
+import type { HttpDownloadCall, OpenHttp } from '../../core/ports.ts';
+import { encodeArtifact } from './encode-artifact.ts';
+import { pushArtifact } from './push-artifact.ts';
+
+const artifact = encodeArtifact(new Map([['a.yaml', Buffer.from('a')]]));
+const wish = {
+  url: 'oci://registry.lab/fleet',
+  tag: 'main',
+  insecure: false,
+  prune: false,
+  login: { user: 'a', password: 'b' },
+};
+
+/** A registry that accepts everything and keeps nothing. */
+function pushTo({ challenge = 'Basic', location = '/upload', holds = '' }) {
+  const calls: HttpDownloadCall[] = [];
+  const open: OpenHttp = async (call) => {
+    const statuses = { GET: holds === '' ? 404 : 200, POST: 202, PUT: 201, DELETE: 405 };
+    const status = calls.push(call) === 1 ? 401 : statuses[call.method];
+    return { status, headers: { 'www-authenticate': challenge, location }, body: Readable.from([Buffer.from(holds)]) };
+  };
+  return { calls, pushed: pushArtifact(artifact, wish, open, new AbortController().signal) };
+}
+
+describe('pushArtifact', () => {
+  it('is not done because it was accepted', async () => {
+    await expect(pushTo({}).pushed).rejects.toThrow('main does not name it');
+  });
+
+  it('leaves alone what another program has pushed', async () => {
+    const { pushed, calls } = pushTo({ holds: '{"config":{"digest":"sha256:1"}}' });
+    await expect(pushed).rejects.toMatchObject({ code: 'installer/push-takes-away' });
+    expect(calls.filter(({ method }) => method !== 'GET')).toEqual([]);
+  });
+
+  it('sends no password without TLS', async () => {
+    const { pushed, calls } = pushTo({ challenge: 'Bearer realm="http://tokens.lab/"' });
+    await expect(pushed).rejects.toThrow('has no TLS');
+    expect(calls).toHaveLength(1);
+  });
+
+  it('gives the login to no other host that takes the upload', async () => {
+    const { pushed, calls } = pushTo({ location: 'https://store.lab/upload' });
+    await pushed.catch(() => undefined);
+    const elsewhere = calls.filter(({ url }) => url.startsWith('https://store.lab/'));
+    expect(elsewhere.map(({ headers }) => headers?.['authorization'])).toEqual([undefined, undefined]);
+  });
+});

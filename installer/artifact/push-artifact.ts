@@ -1,0 +1,67 @@
+import { digList, digText } from '../../cluster/index.ts';
+import { defineFault } from '../../core/fault.ts';
+import type { OpenHttp } from '../../core/ports.ts';
+import { anyManifest } from '../checks/probes/probe-image.ts';
+import { type AskRegistry, connectRegistry, type RegistryPlace, registryRefused } from './connect-registry.ts';
+import { digestOf, type OciArtifact } from './encode-artifact.ts';
+
+const pushTakesAway = defineFault<{ at: string; lost: readonly string[] }>('installer/push-takes-away', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ at, lost }) =>
+    `${at} holds what this push lacks, and Flux may remove that from the cluster:\n  ${lost.join('\n  ')}`,
+  state: () => 'Nothing was pushed.',
+  remedy: () => 'Name the folder with your own files by --from, or say --prune if all of this is to go.',
+});
+
+export interface PushWish extends RegistryPlace {
+  readonly tag: string;
+  /** Files that the tag has now may be lacking. */
+  readonly prune: boolean;
+}
+
+/**
+ * Makes a tag name the artifact (OCI distribution, "Push"), and reads it back. Faults: `installer/push-takes-away`,
+ * `installer/registry-refused`.
+ */
+export async function pushArtifact(
+  artifact: OciArtifact,
+  wish: PushWish,
+  openHttp: OpenHttp,
+  signal: AbortSignal,
+): Promise<'pushed' | 'unchanged'> {
+  const { manifest, config, layer, paths } = artifact;
+  const ask = connectRegistry(wish, openHttp, signal);
+  const url = `manifests/${wish.tag}`;
+  const readTag = () => ask({ method: 'GET', url, headers: { accept: anyManifest } }, [200, 404]);
+  const before = await readTag();
+  if (digestOf(before.bytes) === manifest.digest) return 'unchanged';
+  if (before.status === 200 && !wish.prune) {
+    const lost = (await pathsIn(before.bytes, ask)).filter((path) => !paths.includes(path));
+    if (lost.length > 0) throw pushTakesAway({ at: `${wish.url}:${wish.tag}`, lost });
+  }
+  for (const { digest, bytes } of [config, layer]) {
+    const { location } = await ask({ method: 'POST', url: 'blobs/uploads/' }, [202]);
+    const upload = `${location}${location.includes('?') ? '&' : '?'}digest=${digest}`;
+    await ask({ method: 'PUT', url: upload, headers: { 'content-type': 'application/octet-stream' }, bytes }, [201]);
+  }
+  await ask({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
+  if (digestOf((await readTag()).bytes) === manifest.digest) return 'pushed';
+  throw registryRefused({ url: wish.url, why: `it was accepted, but ${wish.tag} does not name it` });
+}
+
+/** Of what somebody else has pushed nothing is known, so all of it counts as lost. */
+async function pathsIn(manifest: Buffer, ask: AskRegistry): Promise<readonly string[]> {
+  const digest = digText(parseJson(manifest), 'config', 'digest');
+  const config = digest === undefined ? undefined : await ask({ method: 'GET', url: `blobs/${digest}` }, [200]);
+  const paths = config === undefined ? [] : digList(parseJson(config.bytes), 'paths').map(String);
+  return paths.length > 0 ? paths : ['whatever another program has pushed there'];
+}
+
+function parseJson(bytes: Buffer): unknown {
+  try {
+    return JSON.parse(bytes.toString());
+  } catch {
+    return undefined;
+  }
+}

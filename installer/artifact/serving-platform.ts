@@ -1,0 +1,20 @@
+import { servedAt } from '../../cluster/index.ts';
+import type { RackJob } from '../../rack/run/run-on-rack.ts';
+import { platformArtifact } from './platform-artifact.ts';
+import { serveArtifact } from './serve-artifact.ts';
+
+/** The job with the platform served beside it, where the rack file asks for that. A port that cannot be had is told before any plan. */
+export const servingPlatform = (job: RackJob): RackJob => ({
+  ...job,
+  async work(rack) {
+    const { spec } = rack.options.rackFile;
+    const at = servedAt(spec.flux.source);
+    if (at === undefined) return job.work(rack);
+    const listener = await serveArtifact(platformArtifact(spec), at, rack.ports.network);
+    try {
+      return await job.work(rack);
+    } finally {
+      await listener.close();
+    }
+  },
+});

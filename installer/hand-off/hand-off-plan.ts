@@ -1,0 +1,47 @@
+import {
+  fluxObjects,
+  isCozystack,
+  type KubeObject,
+  layersWithoutVolumes,
+  platformLayers,
+  servedAt,
+} from '../../cluster/index.ts';
+import type { Plan } from '../../core/plan/step.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { UseKube } from '../../rack/access/cluster-access.ts';
+import { platformArtifact } from '../artifact/platform-artifact.ts';
+import { checkNodesReady } from '../steps/check-kubernetes.ts';
+import { handOffToFlux } from '../steps/hand-off-to-flux.ts';
+import { installPlatform, platformStepId } from '../steps/install-platform.ts';
+import { handOffToCozystack } from './hand-off-to-cozystack.ts';
+
+export interface HandOffSite {
+  readonly spec: RackSpec;
+  readonly kube: UseKube;
+  /** What `flux.manifest` names, arranged for this cluster. */
+  readonly manifest: readonly KubeObject[];
+  /** Names this run. */
+  readonly run: string;
+  readonly after: readonly string[];
+}
+
+/** From a cluster in which nothing runs to its platform, as far as that needs no volumes. */
+export function handOffPlan({ spec, kube, manifest, run, after }: HandOffSite): Plan {
+  const nodesReady = (step: string) => checkNodesReady({ kube, spec, after: [step] });
+  if (isCozystack(spec)) return [...handOffToCozystack(spec, manifest, kube, after), nodesReady('cozystack/releases')];
+  const { source } = spec.flux;
+  const layers = platformLayers(spec);
+  const layerIds = layers.map(({ id }) => id);
+  const objects = source === undefined ? undefined : fluxObjects(source);
+  const served = servedAt(source) === undefined ? undefined : { digest: platformArtifact(spec).manifest.digest, run };
+  return [
+    ...handOffToFlux({ kube, manifest, objects, served, layerIds, after }),
+    ...installPlatform({
+      kube,
+      layers: layersWithoutVolumes(layers),
+      isFollowed: source !== undefined,
+      after: [source === undefined ? 'flux/controllers' : 'flux/hand-off'],
+    }),
+    ...(layerIds.includes('network') ? [nodesReady(platformStepId('network'))] : []),
+  ];
+}

@@ -1,0 +1,61 @@
+import { expect, vi } from 'vitest';
+import {
+  dig,
+  digList,
+  digText,
+  type KubeClient,
+  nameOf,
+  platformLayers,
+  readPlatform,
+} from '../../../cluster/index.ts';
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { soon } from './start-empty-cluster.ts';
+
+export const helmRelease = ['helm.toolkit.fluxcd.io/v2', 'HelmRelease'] as const;
+export const kustomization = ['kustomize.toolkit.fluxcd.io/v1', 'Kustomization'] as const;
+
+/** Waits until these layers, and no others, are not ready, and say so. */
+export const expectOpen = (rack: RackSpec, client: KubeClient, open: Readonly<Record<string, RegExp>> = {}) =>
+  vi.waitFor(async () => {
+    const layers = (await readPlatform(rack, client)).filter(({ state }) => state !== 'ready');
+    const wished = Object.entries(open).map(([id, says]) => [id, expect.stringMatching(says) as unknown]);
+    expect(Object.fromEntries(layers.map(({ id, says }) => [id, says]))).toEqual(Object.fromEntries(wished));
+  }, soon);
+
+/** By the cluster's own records: Helm has deployed each chart with our values, and none was given to it before what it needs was ready. */
+export async function expectReleasedInOrder(rack: RackSpec, client: KubeClient): Promise<void> {
+  const layers = platformLayers(rack);
+  const releases = new Map((await client.list(...helmRelease)).map((one) => [one.metadata.name, one]));
+  const before = (id: string): string[] =>
+    layers.find((one) => one.id === id)?.needs.flatMap((need) => [need, ...before(need)]) ?? [];
+  const releasedAt = (id: string) => {
+    const released = digList(releases.get(id), 'status', 'conditions').find((one) => dig(one, 'type') === 'Released');
+    return Date.parse(digText(released, 'lastTransitionTime') ?? '');
+  };
+  for (const { id, component, objects } of layers) {
+    const wished = objects.find(({ kind }) => kind === 'HelmRelease');
+    if (wished === undefined) continue;
+    const given = await client.get('v1', 'ConfigMap', `${id}-given`, component.namespace?.name);
+    expect(JSON.parse(digText(given, 'data', 'values') ?? 'null'), id).toEqual(dig(wished, 'spec', 'values'));
+    const madeAt = Date.parse(digText(releases.get(id), 'metadata', 'creationTimestamp') ?? '');
+    for (const need of before(id).filter((one) => releases.has(one))) {
+      expect(releasedAt(need), `${need} before ${id}`).toBeLessThanOrEqual(madeAt);
+    }
+  }
+}
+
+/** Each object is Flux' alone, and is in one Kustomization only. */
+export async function expectOneManager(rack: RackSpec, client: KubeClient): Promise<void> {
+  for (const object of platformLayers(rack).flatMap(({ objects }) => objects)) {
+    const there = await client.get(object.apiVersion, object.kind, object.metadata.name, object.metadata.namespace);
+    const appliers = digList(there, 'metadata', 'managedFields').filter((one) => dig(one, 'operation') === 'Apply');
+    expect(
+      appliers.map((one) => dig(one, 'manager')),
+      nameOf(object),
+    ).toEqual(['kustomize-controller']);
+  }
+  const held = (await client.list(...kustomization)).flatMap((one) =>
+    digList(one, 'status', 'inventory', 'entries').map((entry) => dig(entry, 'id')),
+  );
+  expect(held.filter((id, at) => held.indexOf(id) !== at)).toEqual([]);
+}

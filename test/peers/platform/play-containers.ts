@@ -1,0 +1,64 @@
+import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { catalog } from '../../../cluster/catalog/catalog.ts';
+import type { ReadyRule } from '../../../cluster/catalog/ready-rule.ts';
+import { objectReadiness } from '../../../cluster/delivery/object-readiness.ts';
+import { digText, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
+import type { KubeTransport } from '../../../cluster/kube/kube-transport.ts';
+import { seconds } from '../../../core/values/millis.ts';
+import { definitions } from './stand-ins.ts';
+
+/** No container runs here, so this says of pods and of the operators' objects that they are ready. Their real definitions have to take that. */
+export async function playContainers(client: KubeClient, transport: KubeTransport, signal: AbortSignal): Promise<void> {
+  const rules = catalog.flatMap(({ ready = [] }) => ready);
+  while (!signal.aborted) {
+    for (const pod of await client.list('v1', 'Pod')) {
+      if (digText(pod, 'status', 'phase') === 'Pending' && pod.metadata.labels?.['broken'] === undefined)
+        await start(pod, transport);
+    }
+    for (const rule of rules) {
+      // While a definition is taken in, its kind is not listed.
+      for (const object of await client.list(rule.apiVersion, rule.kind).catch(() => [])) {
+        if (objectReadiness(object, [rule]).kind !== 'ready') await report(object, rule, transport);
+      }
+    }
+    await nodeClock.sleep(seconds(2), signal);
+  }
+}
+
+/** Makes an object keep its rule, with `more` in its status. */
+export function report({ metadata }: KubeObject, rule: ReadyRule, transport: KubeTransport, more = {}) {
+  const definition = definitions.find(
+    (one) =>
+      digText(one, 'spec', 'names', 'kind') === rule.kind &&
+      rule.apiVersion.startsWith(`${digText(one, 'spec', 'group') ?? ''}/`),
+  );
+  const said = { status: 'True', reason: 'Played', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' };
+  const status =
+    'field' in rule
+      ? { [rule.field.replace('status.', '')]: rule.is }
+      : { conditions: [{ type: rule.condition, ...said }] };
+  const within = metadata.namespace === undefined ? '' : `/namespaces/${metadata.namespace}`;
+  const apart = /"subresources":.{0,300}"status":\{\}/.test(JSON.stringify(definition)) ? '/status' : '';
+  return say(
+    `/apis/${rule.apiVersion}${within}/${digText(definition, 'spec', 'names', 'plural') ?? ''}/${metadata.name}${apart}`,
+    { ...status, ...more },
+    transport,
+  );
+}
+
+/** Its owner may have taken it away meanwhile. */
+const start = ({ metadata: { namespace = '', name } }: KubeObject, transport: KubeTransport) =>
+  say(
+    `/api/v1/namespaces/${namespace}/pods/${name}/status`,
+    { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+    transport,
+  ).catch(() => undefined);
+
+const say = (path: string, status: object, transport: KubeTransport) =>
+  transport.send({
+    method: 'PATCH',
+    path,
+    contentType: 'application/merge-patch+json',
+    body: JSON.stringify({ status }),
+    what: `report ${path}`,
+  });

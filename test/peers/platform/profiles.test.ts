@@ -1,0 +1,190 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
+import { metallb } from '../../../cluster/catalog/metallb/metallb.ts';
+import {
+  diffPlatform,
+  type KubeObject,
+  layersWithoutVolumes,
+  platformLayers,
+  renderTree,
+} from '../../../cluster/index.ts';
+import type { FluxSource, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { serveArtifact } from '../../../installer/artifact/serve-artifact.ts';
+import { platformArtifact, pushArtifact } from '../../../installer/index.ts';
+import { rackWith } from '../../catalog/rack-with.ts';
+import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
+import type { HandOffRun } from '../flux-controllers/run-hand-off.ts';
+import { freePorts } from '../free-ports.ts';
+import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { expectOneManager, expectOpen, expectReleasedInOrder, helmRelease, kustomization } from './expect-platform.ts';
+import { standInChart } from './stand-ins.ts';
+import { soon, startEmptyCluster } from './start-empty-cluster.ts';
+import { startMirror } from './start-mirror.ts';
+import { login, startRegistry } from './start-registry.ts';
+
+const opened = new AsyncDisposableStack();
+let programs: FluxPrograms;
+let mirror: Awaited<ReturnType<typeof startMirror>>;
+
+beforeAll(async () => {
+  programs = await buildFlux();
+  await buildControlPlane();
+  mirror = await startMirror(programs.source, opened);
+}, 45 * 60_000);
+afterAll(() => opened.disposeAsync());
+
+const rackOf = (platform: object, source?: FluxSource): RackSpec => ({
+  ...rackWith({ serviceAddresses: ['10.0.0.200-10.0.0.220'], source: mirror.source, ...platform }),
+  flux: { manifest: 'install.yaml', source },
+});
+const git = (name: string): FluxSource => ({
+  kind: 'GitRepository',
+  url: `http://127.0.0.1:${mirror.server.port}/git/${name}`,
+  branch: 'main',
+  path: './lab',
+});
+const oci = (host: string) =>
+  ({ kind: 'OCIRepository', url: `oci://${host}/fleet`, tag: 'main', path: './lab', insecure: true }) as const;
+const treeOf = (rack: RackSpec, change = (text: string) => text) =>
+  Object.fromEntries(renderTree(rack).map(({ path, text }) => [`lab/${path}`, change(text)]));
+const faultsOf = async ({ result }: HandOffRun) => (await result).failed.map(({ fault }) => fault.message);
+
+describe.concurrent("Flux' own source, kustomize and helm controllers, with small charts that stand in for the real ones", {
+  timeout: 1_200_000,
+}, () => {
+  it('bring up `full` without the internet from what we pushed, in its order, and both gates hold', async () => {
+    const { client, ...cluster } = await startEmptyCluster(programs, opened);
+    const host = await startRegistry(opened);
+    const source = { ...oci(host), secret: 'registry' };
+    const rack = rackOf({ profile: 'full', with: ['haproxy'] }, source);
+    await pushArtifact(
+      platformArtifact(rack),
+      { ...source, login, prune: false },
+      openHttp,
+      new AbortController().signal,
+    );
+    await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'flux-system' } });
+    await client.apply({
+      ...{ apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/dockerconfigjson' },
+      metadata: { name: 'registry', namespace: 'flux-system' },
+      stringData: {
+        '.dockerconfigjson': JSON.stringify({ auths: { [host]: { username: login.user, password: login.password } } }),
+      },
+    });
+    const released = async () => (await client.list(...helmRelease)).map(({ metadata }) => metadata.name);
+
+    const run = await cluster.up(rack);
+    await run.waitsFor(/^Deployment kube-system\/coredns: 0 of 1/);
+    expect(await released()).toEqual(['cilium', 'kube-ovn']);
+    await cluster.giveNetwork();
+    expect(await faultsOf(run)).toEqual([]);
+
+    const layers = platformLayers(rack);
+    const held = layers.filter((one) => !layersWithoutVolumes(layers).includes(one)).map(({ id }) => id);
+    await expectOpen(rack, client, Object.fromEntries(held.map((id) => [id, /no volume was made for it yet$/])));
+    expect(held).toContain('seaweedfs');
+    expect((await released()).filter((id) => held.includes(id))).toEqual([]);
+    await cluster.giveVolume();
+    await expectOpen(rack, client);
+    await expectReleasedInOrder(rack, client);
+    await expectOneManager(rack, client);
+    expect(await diffPlatform(rack, client)).toEqual([]);
+  });
+
+  it('bring up `distro` from what we serve, and lose nothing when it is moved to a repository that is still empty', async () => {
+    const { client, ...cluster } = await startEmptyCluster(programs, opened);
+    await Promise.all([cluster.giveNetwork(), cluster.giveVolume()]);
+    const [port = 0] = await freePorts(1);
+    const served = rackOf({ profile: 'distro' }, { ...oci(`127.0.0.1:${port}`), served: true });
+    const server = await serveArtifact(platformArtifact(served), { address: '127.0.0.1', port }, nodeNetwork);
+    try {
+      expect(await faultsOf(await cluster.up(served))).toEqual([]);
+    } finally {
+      await server.close();
+    }
+    await cluster.fetchNow(oci('gone'));
+    await expectOpen(served, client);
+    await expectReleasedInOrder(served, client);
+    const identities = async () =>
+      [...(await client.list(...kustomization)), ...(await client.list(...helmRelease))].map(
+        ({ metadata }) => metadata.uid,
+      );
+    const before = await identities();
+
+    const moved = rackOf({ profile: 'distro' }, git('distro'));
+    await mirror.server.commit('distro', { 'lab/README.md': 'Nothing yet.' });
+    const run = await cluster.up(moved);
+    await run.waitsFor(/lacks gateway-api of the platform/);
+    await mirror.server.commit('distro', treeOf(moved));
+    await cluster.fetchNow(git('distro'));
+    expect(await faultsOf(run)).toEqual([]);
+    expect(await identities()).toEqual(before);
+    expect(await client.get(...kustomization, 'flux-system', 'flux-system')).toMatchObject({ spec: { prune: true } });
+    expect(
+      await client.get('source.toolkit.fluxcd.io/v1', 'OCIRepository', 'flux-system', 'flux-system'),
+    ).toBeUndefined();
+    await expectOneManager(moved, client);
+    expect(await faultsOf(await cluster.up(served))).toEqual([expect.stringContaining('does not point at oci://')]);
+  });
+
+  it('bring up `minimal` from Helm repositories; git takes over, a failure holds only its own and is mended, a version rolls out, and what is left out goes', async () => {
+    const { client, ...cluster } = await startEmptyCluster(programs, opened);
+    await Promise.all([cluster.giveNetwork(), cluster.giveVolume()]);
+    const inLab = (object: KubeObject): KubeObject => {
+      const spec = object['spec'] as object;
+      if (object.kind === 'HelmRepository') return { ...object, spec: { ...spec, url: mirror.source.manifests } };
+      return object.kind === 'OCIRepository'
+        ? { ...object, spec: { ...spec, url: `${mirror.source.charts}/piraeus`, insecure: true } }
+        : object;
+    };
+    const alone = rackOf({ source: undefined, values: { metallb: { once: 1 } } });
+    expect(await faultsOf(await cluster.up(alone, { ...client, apply: (one) => client.apply(inLab(one)) }))).toEqual(
+      [],
+    );
+    await expectReleasedInOrder(alone, client);
+
+    const source = git('minimal');
+    const more = ['metrics-server', 'vertical-pod-autoscaler', 'haproxy', 'kubevirt'];
+    const broken = rackOf({ with: more, values: { 'metrics-server': { refuse: 'a wrong value' } } }, source);
+    await mirror.server.commit('minimal', treeOf(broken));
+    const run = await cluster.up(broken);
+    await expectOpen(broken, client, {
+      'metrics-server': /^HelmRelease .*a wrong value/,
+      'vertical-pod-autoscaler': /^waits for metrics-server: .*a wrong value/,
+    });
+    await run.leave();
+
+    const mended = rackOf({ with: more.slice(0, 2) }, source);
+    const differences = (await diffPlatform(mended, client)).map(({ layer, change, field = '' }) =>
+      `${change} ${layer} ${field}`.trim(),
+    );
+    expect([...new Set(differences)]).toEqual([
+      'change cilium spec.values.socketLB.hostNamespaceOnly',
+      'change metrics-server spec.values.refuse',
+      'add vertical-pod-autoscaler',
+      ...['remove haproxy', 'leave kubevirt', 'leave kubevirt-config'],
+    ]);
+    const chart = { ...metallb.chart!, version: '99.0.0' };
+    await mirror.server.pushChart('charts/metallb', chart.version, standInChart('metallb', chart));
+    await mirror.server.commit(
+      'minimal',
+      treeOf(mended, (text) => text.replace(`tag: ${metallb.chart!.version}`, `tag: ${chart.version}`)),
+    );
+    await cluster.fetchNow(source);
+    await expectOpen(mended, client);
+    await vi.waitFor(async () => {
+      expect(await client.get('v1', 'ConfigMap', 'metallb-given', 'metallb-system')).toMatchObject({
+        data: { version: '99.0.0' },
+      });
+      expect(await client.list('apps/v1', 'Deployment', 'haproxy')).toEqual([]);
+      expect(await diffPlatform(mended, client)).toMatchObject([
+        { layer: 'metallb', field: 'spec.ref.tag', runs: '99.0.0' },
+      ]);
+    }, soon);
+    expect(await client.get('kubevirt.io/v1', 'KubeVirt', 'kubevirt', 'kubevirt')).toBeDefined();
+    expect(await client.get('v1', 'Namespace', 'haproxy')).toMatchObject({ status: { phase: 'Active' } });
+    expect(await client.get(...helmRelease, 'metallb', 'flux-system')).not.toHaveProperty('spec.values.once');
+    await expectOneManager(mended, client);
+  });
+});

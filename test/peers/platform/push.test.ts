@@ -1,0 +1,117 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { foldersIn } from '../../../bin/platform/files/folders-in.ts';
+import { nodeLargeFiles } from '../../../bin/platform/files/large-files.ts';
+import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
+import { runCli } from '../../../bin/run-cli.ts';
+import type { HttpRequest } from '../../../core/ports.ts';
+import { rackText } from '../../catalog/rack-text.ts';
+import { CliWorld } from '../../fakes/cli-world.ts';
+import { login, startRegistry } from './start-registry.ts';
+
+const opened = new AsyncDisposableStack();
+const authorization = `Basic ${btoa(`${login.user}:${login.password}`)}`;
+let registry: string;
+beforeAll(async () => {
+  registry = await startRegistry(opened);
+});
+afterAll(() => opened.disposeAsync());
+
+/** An operator with a rack file that follows this repository, and these files in `fleet`. */
+function operator(
+  repository: string,
+  own: Record<string, string> = {},
+  { host = registry, password = login.password } = {},
+) {
+  const folder = mkdtempSync(join(tmpdir(), 'rackwright-push-'));
+  opened.defer(() => rmSync(folder, { recursive: true }));
+  const source = {
+    kind: 'OCIRepository',
+    url: `oci://${host}/${repository}`,
+    tag: 'main',
+    path: './lab/',
+    insecure: true,
+  };
+  writeFileSync(join(folder, 'rack.yaml'), rackText({ flux: { manifest: 'install.yaml', source } }));
+  for (const [path, text] of Object.entries(own)) {
+    mkdirSync(dirname(join(folder, 'fleet', path)), { recursive: true });
+    writeFileSync(join(folder, 'fleet', path), text);
+  }
+  const env = { HOME: folder, RACKWRIGHT_REGISTRY_USER: login.user, RACKWRIGHT_REGISTRY_PASSWORD: password };
+  const headers = { authorization, accept: 'application/vnd.oci.image.manifest.v1+json' };
+  const get = (path: string) => fetch(`http://${host}/v2/${repository}/${path}`, { headers });
+  return {
+    push: async (...flags: string[]) => {
+      const real = { files: nodeFiles, largeFiles: nodeLargeFiles, foldersIn, openHttp, env, workingDirectory: folder };
+      const world = new CliWorld();
+      Object.assign(world, real);
+      return `${await runCli(['platform', 'push', ...flags], world)} ${world.said.out}${world.said.err}`;
+    },
+    /** What the tag holds, as tar reads it. */
+    pushed: async () => {
+      const { layers } = (await (await get('manifests/main')).json()) as { layers?: [{ digest: string }] };
+      if (layers === undefined) return [];
+      const input = await (await get(`blobs/${layers[0].digest}`)).bytes();
+      return execFileSync('tar', ['-tz'], { input }).toString().trim().split('\n');
+    },
+  };
+}
+
+describe('rackwright platform push, to a real registry', () => {
+  it("brings the platform and the operator's own files, and nothing the second time", async () => {
+    const long = `tenants/${'a'.repeat(60)}/${'b'.repeat(60)}/objects.yaml`;
+    const { push, pushed } = operator('racks/lab', {
+      [long]: 'a',
+      '.git/config': 'b',
+      'platform/old/objects.yaml': 'c',
+    });
+    expect(await push('--from', 'fleet')).toMatch(/^0 oci:.*main@sha256:\w{64}: \d+ files, pushed/);
+    expect(await pushed()).toEqual(expect.arrayContaining(['lab/platform/layers.yaml', `lab/${long}`]));
+    expect((await pushed()).filter((path) => /git|old/.test(path))).toEqual([]);
+    expect(await push('--from', 'fleet')).toMatch(/^0 .* unchanged/);
+  });
+
+  it('takes nothing away unless it is told to', async () => {
+    const { push, pushed } = operator('forgotten', { 'shop.yaml': 'a' });
+    await push('--from', 'fleet');
+    expect(await push()).toMatch(/^3 [^]*lab\/shop\.yaml/);
+    expect(await pushed()).toContain('lab/shop.yaml');
+    expect(await push('--prune')).toMatch(/^0 /);
+    expect(await pushed()).not.toContain('lab/shop.yaml');
+  });
+
+  it.each([
+    ['that is not there', {}, /no file in it/],
+    ['with keys of the cluster', { 'lab.talosconfig': 'a' }, /holds keys/],
+    ['in which Flux would not find the platform', { 'kustomization.yaml': 'resources:\n- apps\n' }, /lacks a line/],
+  ])('refuses a folder %s', async (_, own, says) => {
+    const { push, pushed } = operator('unfit', own);
+    expect(await push('--from', 'fleet', '--prune')).toMatch(says);
+    expect(await pushed()).toEqual([]);
+  });
+
+  it('says that a password is refused, and not which', async () => {
+    const said = await operator('closed', {}, { password: 'wrong horse' }).push();
+    expect(said).toMatch(/^1 [^]*401 authentication required[^]*RACKWRIGHT_REGISTRY_USER/);
+    expect(said).not.toContain('horse');
+  });
+
+  it('gets a token with its login where the registry asks for one', async () => {
+    const asked: HttpRequest[] = [];
+    const giver = await nodeNetwork.serveHttp({ address: '127.0.0.1', port: 0 }, async (request) => {
+      asked.push(request);
+      return { status: 200, headers: {}, body: Buffer.from('{"token":"t"}') };
+    });
+    opened.defer(() => giver.close());
+    const host = await startRegistry(opened, { from: `http://127.0.0.1:${giver.local.port}/token` });
+    expect(await operator('fleet', {}, { host }).push()).toMatch(/^0 .* pushed/);
+    expect(asked).toMatchObject([
+      { path: '/token?service=lab&scope=repository%3Afleet%3Apull', headers: { authorization } },
+    ]);
+  });
+});

@@ -1,0 +1,26 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { vi } from 'vitest';
+import { freePorts } from '../free-ports.ts';
+import { startPart } from '../kube-apiserver/start-control-plane.ts';
+
+export const login = { user: 'operator', password: 'right horse' };
+const bcrypt = '$2b$04$ATgU4.LbYeJeDlFgoCYFq.KIDaWQFEy/Gl87E/bk3x16VkUaWuXXG';
+
+/** The registry of the CNCF's project Distribution, as HOST:PORT. It asks for that login, or for a token `from` somebody else. */
+export async function startRegistry(opened: AsyncDisposableStack, tokens?: { from: string }): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'rackwright-registry-'));
+  opened.defer(() => rm(folder, { recursive: true }));
+  const host = `127.0.0.1:${String((await freePorts(1))[0])}`;
+  const auth =
+    tokens === undefined
+      ? { htpasswd: { realm: 'lab', path: 'users' } }
+      : { silly: { realm: tokens.from, service: 'lab' } };
+  const config = { version: '0.1', storage: { filesystem: { rootdirectory: folder } }, http: { addr: host }, auth };
+  await writeFile(join(folder, 'users'), `${login.user}:${bcrypt}\n`);
+  await writeFile(join(folder, 'config.yml'), JSON.stringify(config));
+  opened.defer(startPart('docker-registry', ['serve', 'config.yml'], folder));
+  await vi.waitFor(() => fetch(`http://${host}/`), { timeout: 60_000 });
+  return host;
+}
