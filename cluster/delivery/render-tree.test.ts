@@ -17,6 +17,13 @@ describe('renderTree', () => {
     expect(renderTree(rackWith({ profile: 'none' }))).toEqual([]);
   });
 
+  it('says the same to a reader of YAML 1.1, as Flux is', () => {
+    for (const { path, text } of renderTree(rackWith({ profile: 'full', values: { cilium: { mode: 'off' } } }))) {
+      const read = parseAllDocuments(text, { version: '1.1' }).map((one) => one.toJS() as unknown);
+      expect(read, path).toEqual(objectsIn(text));
+    }
+  });
+
   it('has a Kustomization for each folder, which Flux accepts, after those that it waits for', () => {
     const tree = treeOf({});
     const layers = tree.get('platform/layers.yaml') ?? [];

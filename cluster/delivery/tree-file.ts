@@ -8,11 +8,14 @@ export interface TreeFile {
   readonly text: string;
 }
 
+/** Kustomize and Kubernetes read YAML 1.1, in which `2024-04-01` is a moment and `no` is false unless they are quoted. */
+const form = { compat: 'yaml-1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
+
 /** Objects as a file, below what a reader has to know of it, line by line. */
 export const treeFile = (path: string, remarks: readonly string[], objects: readonly object[]): TreeFile => ({
   path,
   text: `${remarks.map((line) => `# ${line}\n`).join('')}${objects
-    .map((object) => stringify(object, { lineWidth: 0, aliasDuplicateObjects: false }))
+    .map((object) => stringify(object, form))
     .join('---\n')}`,
 });
 

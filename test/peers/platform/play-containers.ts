@@ -32,7 +32,7 @@ export function report({ metadata }: KubeObject, rule: ReadyRule, transport: Kub
       digText(one, 'spec', 'names', 'kind') === rule.kind &&
       rule.apiVersion.startsWith(`${digText(one, 'spec', 'group') ?? ''}/`),
   );
-  const said = { status: 'True', reason: 'Played', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' };
+  const said = { status: 'True', reason: 'Played', message: 'played', lastTransitionTime: '2026-01-01T00:00:00Z' };
   const status =
     'field' in rule
       ? { [rule.field.replace('status.', '')]: rule.is }

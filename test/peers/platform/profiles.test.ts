@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { parseAllDocuments, stringify } from 'yaml';
 import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
 import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
 import { metallb } from '../../../cluster/catalog/metallb/metallb.ts';
@@ -145,15 +146,23 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     await expectReleasedInOrder(alone, client);
 
     const source = git('minimal');
+    const taken = rackOf({ source: undefined }, source);
+    const textInLab = (text: string) =>
+      parseAllDocuments(text)
+        .map((one) => `---\n${stringify(inLab(one.toJS() as KubeObject))}`)
+        .join('');
+    await mirror.server.commit('minimal', treeOf(taken, textInLab));
+    expect(await faultsOf(await cluster.up(taken))).toEqual([]);
+    await expectOpen(taken, client);
+
     const more = ['metrics-server', 'vertical-pod-autoscaler', 'haproxy', 'kubevirt'];
     const broken = rackOf({ with: more, values: { 'metrics-server': { refuse: 'a wrong value' } } }, source);
     await mirror.server.commit('minimal', treeOf(broken));
-    const run = await cluster.up(broken);
+    await cluster.fetchNow(source);
     await expectOpen(broken, client, {
       'metrics-server': /^HelmRelease .*a wrong value/,
       'vertical-pod-autoscaler': /^waits for metrics-server: .*a wrong value/,
     });
-    await run.leave();
 
     const mended = rackOf({ with: more.slice(0, 2) }, source);
     const differences = (await diffPlatform(mended, client)).map(({ layer, change, field = '' }) =>
