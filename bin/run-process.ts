@@ -1,5 +1,9 @@
 import { nodeWorld } from './node-world.ts';
+import { limitHeapGrowth } from './platform/host/limit-heap-growth.ts';
 import { runCli } from './run-cli.ts';
 
 /** Runs the command line of this process in the real world, and gives its exit code. */
-export const runProcess = () => runCli(process.argv.slice(2), nodeWorld);
+export function runProcess() {
+  limitHeapGrowth();
+  return runCli(process.argv.slice(2), nodeWorld);
+}

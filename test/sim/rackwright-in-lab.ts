@@ -2,6 +2,7 @@ import { appendFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { nodeWorld } from '../../bin/node-world.ts';
 import { tryLog } from '../../bin/platform/files/try-file.ts';
+import { limitHeapGrowth } from '../../bin/platform/host/limit-heap-growth.ts';
 import { runCli } from '../../bin/run-cli.ts';
 import type { World } from '../../bin/session/world.ts';
 import { followTime } from '../lab/time/follow-time.ts';
@@ -61,4 +62,5 @@ const world: World = {
   },
 };
 
+limitHeapGrowth();
 process.exit(await runCli(positionals, world));

@@ -1,0 +1,13 @@
+/** A flag that is set makes V8 refuse its cache of compiled code, which a short command lives on. */
+const afterMillis = 2000;
+
+/**
+ * Has garbage collected when the heap has grown by half. On a computer with much memory V8 waits until it is four times as large, which
+ * is hundreds of megabytes for a thousand machines.
+ */
+export function limitHeapGrowth(): void {
+  setTimeout(
+    () => process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=50'),
+    afterMillis,
+  ).unref();
+}
