@@ -40,7 +40,10 @@ const idsAt = (site: Site) =>
   site.rack.statistics().etcdMembers.map(({ hostname, memberId }) => `${hostname} ${memberId}`);
 const departed = (site: Site) => site.rack.statistics().departures.map(({ hostname }) => hostname);
 
-describe('the runbooks of recover, with commands that are killed on their way', () => {
+/** With a kill behind every record, one of them is hundreds of starts of the command. */
+const timeout = 1_800_000;
+
+describe('the runbooks of recover, with commands that are killed on their way', { timeout }, () => {
   it.concurrent('etcd: corrupt on one member, not starting on another, full, slow', () =>
     visitCluster(73, three, async (site) => {
       const before = idsAt(site);
