@@ -33,7 +33,7 @@ export type Fact = { readonly at?: number } & (
   | { readonly kind: 'known'; readonly machine: KnownMachine }
 );
 
-export type KnownMachine = Pick<Machine, 'macs' | 'uuid' | 'address' | 'boot' | 'lastReading'> & {
+export type KnownMachine = Pick<Machine, 'macs' | 'uuid' | 'address' | 'addresses' | 'boot' | 'lastReading'> & {
   readonly firstSeen: number;
   readonly lastSeen: number;
 };
@@ -145,9 +145,10 @@ function boardOf(fact: Exclude<Fact, { kind: 'silent' }>, at: number, slot: numb
       });
     }
     case 'known': {
-      const { macs, uuid, address, boot, lastReading, firstSeen } = fact.machine;
+      const { macs, uuid, address, addresses = [], boot, lastReading, firstSeen } = fact.machine;
+      const others = addresses.filter((one) => one.address !== address).map((one) => [one.address, one.at] as const);
       const parts: Partial<Board> = {
-        ...(address === undefined ? {} : { addresses: new Map([[address, at]]) }),
+        ...(address === undefined ? {} : { addresses: new Map([[address, at], ...others]) }),
         ...(boot === undefined ? {} : { boot: { at, value: boot } }),
         ...(lastReading === undefined
           ? {}

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { minutes } from '../../core/values/millis.ts';
 import type { RackScenario } from '../lab/scenario.ts';
 import { expectExit, faultsOf } from '../sim/expect-exit.ts';
 import { resizeRackFile, resizeScenario } from '../sim/resize-rack.ts';
@@ -43,8 +44,15 @@ const shownIn = ({ events }: SiteRun) =>
   events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.machines : []))[0];
 
 describe('somebody who repeats what a control plane tells anybody', () => {
-  it.concurrent('gets no keys beside the machine, also on a network that is trusted, and both are shown', () =>
+  it.concurrent('gets no keys beside the machine, also on a network that is trusted and in a later run, and both are shown', () =>
     besideClone({ on: ['cp-1', 'clone'], isTrusted: true }, async (site) => {
+      // Whoever of the two is up first is alone for a moment: nobody says yes before both answer.
+      await site.run(['serve', 'rack.yaml'], {
+        onEvent: ({ type }, interrupt) => {
+          if (type === 'machine.held') interrupt();
+        },
+      });
+      await site.clock.sleep(minutes(6));
       const run = await site.up(yes);
       expectExit(run, 6);
       expect(faultsOf(run)[0]?.title).toMatch(/cp-1.*\.1\.11 shows the certificate \S{44}, \S+\.1\.66 shows/s);

@@ -6,9 +6,19 @@ import { parseMac } from '../../../core/values/mac-address.ts';
 /** Which machine a line is about: a later line of the same one counts instead. */
 export const keyOf = ({ macs, uuid = '' }: Pick<KnownMachine, 'macs' | 'uuid'>) => `${macs[0] ?? ''} ${uuid}`;
 
-export function renderKnown({ macs, uuid, address, boot, lastReading, firstSeen, lastSeen }: KnownMachine): string {
-  return JSON.stringify({ macs, uuid, address, boot, lastReading, firstSeen, lastSeen }, (_, value: unknown) =>
-    typeof value === 'bigint' ? value.toString() : value,
+/**
+ * Everywhere that somebody may answer in the name of a machine without keys. A run that forgot one of two rivals would take the other for
+ * the machine.
+ */
+const keptAddresses = ({ addresses, lastReading }: KnownMachine): KnownMachine['addresses'] =>
+  lastReading?.observation.mode === 'configured' ? undefined : addresses;
+
+export function renderKnown(machine: KnownMachine): string {
+  const { macs, uuid, address, boot, lastReading, firstSeen, lastSeen } = machine;
+  const addresses = keptAddresses(machine);
+  return JSON.stringify(
+    { macs, uuid, address, addresses, boot, lastReading, firstSeen, lastSeen },
+    (_, value: unknown) => (typeof value === 'bigint' ? value.toString() : value),
   );
 }
 
@@ -40,6 +50,7 @@ const knownMachine = z.object({
   macs: z.array(mac).min(1),
   uuid: z.string().optional(),
   address: z.string().optional(),
+  addresses: z.array(z.object({ address: z.string(), at: z.number() })).optional(),
   boot: z.object({ firmware: z.string(), offered: z.string().optional() }).optional(),
   lastReading: z.object({ at: z.number(), observation }).optional(),
   firstSeen: z.number(),

@@ -253,6 +253,10 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     }
   };
 
+  /** However long ago it was given them: no install is planned before each was looked at. */
+  const notLookedAt = (machine: Machine) =>
+    (machine.addresses ?? []).map(({ address }) => address).filter((address) => !looked.has(address));
+
   const mayMissSomebody = () =>
     spec.machines.length === 0 ||
     choosingClasses(spec).some(({ open }) => open > 0) ||
@@ -280,7 +284,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
       while (!signal.aborted) {
         const seen = [...rack.machines.values()]
           .filter((one) => concernsUs(one) && isWelcome(one))
-          .flatMap((one) => addressesOf(one, moment()));
+          .flatMap((one) => [...addressesOf(one, moment()), ...notLookedAt(one)]);
         const worth = new Set([...seen, ...addresses, ...spec.machines.map((entry) => entry.address)]);
         const next = [...worth.difference(queue), ...queue.intersection(worth)].filter(
           (one) => !underWay.has(one) && (resting.get(one) ?? 0) <= clock.monotonic(),
