@@ -92,12 +92,10 @@ export const suites: readonly Suite[] = [
       binary('chronyd', 'chrony'),
       binary('etcd', 'etcd-server'),
       binary('etcdctl', 'etcd-client'),
-      binary('ipmitool', 'ipmitool'),
-      binary('ipmi_sim', 'openipmi'),
+      ...controllers(),
       binary('qemu-system-x86_64', 'qemu-system-x86'),
       file('/usr/share/ovmf/OVMF.fd', 'ovmf'),
       file('/usr/lib/systemd/boot/efi/systemd-bootx64.efi', 'systemd-boot-efi'),
-      { what: 'sushy-tools', from: 'PyPI', isThere: () => pythonWith('sushy_tools') !== undefined },
       { what: 'moto[server]', from: 'PyPI', isThere: () => pythonWith('moto.server') !== undefined },
       { what: 'python-linstor', from: 'PyPI', isThere: () => pythonWith('linstor') !== undefined },
       binary('zsh', 'zsh'),
@@ -187,7 +185,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'firmware',
     proves:
-      'real UEFI, BIOS and iPXE firmware boots from our server to a Linux prompt, beside three kinds of DHCP server',
+      'real UEFI, BIOS and iPXE firmware boots from our server to a Linux prompt, beside three kinds of DHCP server, and behind foreign management controllers',
     when: 'all',
     takesSeconds: 240,
     limitMinutes: 20,
@@ -196,6 +194,7 @@ export const suites: readonly Suite[] = [
       binary('qemu-system-x86_64', 'qemu-system-x86'),
       file('/usr/share/OVMF/OVMF_CODE_4M.fd', 'ovmf'),
       file('/usr/share/OVMF/OVMF_VARS_4M.fd', 'ovmf'),
+      ...controllers(),
       file('/dev/net/tun', 'the kernel module tun'),
       binary('qemu-system-aarch64', 'qemu-system-arm'),
       file('/usr/share/OVMF/OVMF_CODE_4M.secboot.fd', 'ovmf'),
@@ -233,6 +232,15 @@ function dhcpPeers(): Need[] {
     binary('tshark', 'tshark'),
     binary('apt-get', 'a Debian, for its isc-dhcp-server'),
     binary('dpkg-deb', 'dpkg'),
+  ];
+}
+
+/** Management controllers that others have written. */
+function controllers(): Need[] {
+  return [
+    binary('ipmitool', 'ipmitool'),
+    binary('ipmi_sim', 'openipmi'),
+    { what: 'sushy-tools', from: 'PyPI', isThere: () => pythonWith('sushy_tools') !== undefined },
   ];
 }
 

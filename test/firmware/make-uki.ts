@@ -26,10 +26,13 @@ const init = `#!/bin/busybox sh
 /bin/busybox mount -t devtmpfs devtmpfs /dev
 echo "COMMAND-LINE=$(/bin/busybox cat /proc/cmdline)="
 url=$(/bin/busybox sed -n 's/.*talos.config=\\([^ ]*\\).*/\\1/p' /proc/cmdline)
-if [ -n "$url" ]; then
+if [ -n "$url" ] || [ -s /service ]; then
   for module in ${modules.join(' ')}; do /bin/busybox insmod /$module.ko; done
   /bin/busybox ip link set eth0 up
   /bin/busybox udhcpc -q -n -i eth0 -s /lease > /dev/null 2>&1
+  . /service
+fi
+if [ -n "$url" ]; then
   for time in first second; do
     echo "CONFIG-$time-TIME=$(/bin/busybox wget -q -O - "$url" 2>&1)="
   done
@@ -45,12 +48,12 @@ const lease = `#!/bin/busybox sh
 
 const stubs = { amd64: 'linuxx64.efi.stub', arm64: 'linuxaa64.efi.stub' };
 
-/** Builds a unified kernel image (Debian kernel, busybox, systemd's stub) with this command line, as Talos ships one; padded to the size of one. */
+/** Builds a unified kernel image (Debian kernel, busybox, systemd's stub) with this command line, as Talos ships one; padded to the size of one. `service`: lines of shell that it runs with an address. */
 export async function makeUki(
   directory: string,
   architecture: Architecture,
   commandLine: string,
-  { paddingBytes = 0, name = `uki-${architecture}.efi` } = {},
+  { paddingBytes = 0, name = `uki-${architecture}.efi`, service = '' } = {},
 ): Promise<string> {
   const work = join(directory, architecture);
   await mkdir(work, { recursive: true });
@@ -65,20 +68,26 @@ export async function makeUki(
     addPeSections(await readFile(stub), [
       ['.osrel', await readFile('/etc/os-release')],
       ['.cmdline', new TextEncoder().encode(commandLine)],
-      ['.initrd', await readFile(await makeInitramfs(work, architecture, paddingBytes))],
+      ['.initrd', await readFile(await makeInitramfs(work, architecture, paddingBytes, service))],
       ['.linux', await readFile(await linuxKernel(architecture))],
     ]),
   );
   return uki;
 }
 
-async function makeInitramfs(directory: string, architecture: Architecture, paddingBytes: number): Promise<string> {
+async function makeInitramfs(
+  directory: string,
+  architecture: Architecture,
+  paddingBytes: number,
+  service: string,
+): Promise<string> {
   const root = join(directory, 'root');
   for (const place of ['bin', 'proc', 'sys', 'dev']) await mkdir(join(root, place), { recursive: true });
   const busybox = join(await debianPackage('busybox-static', architecture), 'bin/busybox');
   await copyFile(busybox, join(root, 'bin', 'busybox'));
   await writeFile(join(root, 'init'), init);
   await writeFile(join(root, 'lease'), lease);
+  await writeFile(join(root, 'service'), service);
   for (const script of ['init', 'lease']) await chmod(join(root, script), 0o755);
   for (const [name, path] of await linuxModules(architecture, modules)) await copyFile(path, join(root, `${name}.ko`));
   if (paddingBytes > 0) await writeFile(join(root, 'padding'), randomBytes(paddingBytes));

@@ -13,13 +13,12 @@ import type { RunProgram } from '../../core/ports.ts';
 import { millis } from '../../core/values/millis.ts';
 import { ipmiConsole, ipmiPower, type MachinePower, redfishPower } from '../../pxe/index.ts';
 import { bootFromMenu } from '../../rack/power/boot-from-menu.ts';
-import { rackConsoles } from '../../rack/power/rack-consoles.ts';
 import { switchOff } from '../../rack/power/switch-off.ts';
 import { switchOn } from '../../rack/power/switch-on.ts';
 import { MemoryFiles } from '../fakes/memory-files.ts';
 import { maintenanceIdentity } from '../lab/sim-pki.ts';
 import { freePorts } from '../peers/free-ports.ts';
-import { machineWithMenu, talkingMachine } from './board-machines.ts';
+import { machineWithMenu } from './board-machines.ts';
 import { type Board, boardLogin, startIpmiBoard, startSushy } from './start-boards.ts';
 
 const { signal } = new AbortController();
@@ -77,33 +76,6 @@ describe('a management controller that is not ours', () => {
   });
 
   // ipmi_sim looks for the serial port of its machine every 10 s only.
-  it('of OpenIPMI: a machine is switched on, read on its serial console, and fenced while it runs', {
-    timeout: 180_000,
-  }, async () => {
-    const [port = 0, serialPort = 0] = await freePorts(2);
-    const place = { address: '127.0.0.1', port, login: boardLogin, by: 'ipmi_sim' };
-    const power = { ...ipmiPower(place, runIpmitool), followConsole: ipmiConsole(place, runIpmitool) };
-    const fingerprint = 'jDupenwv4TYNRBnEEFRzV99rO9+HI1m++gS2nGL282E=';
-    // As Talos v1.13.9 says it.
-    const words = `[   90.808588] [talos] server certificate issued {"component": "controller-runtime", "controller": "runtime.MaintenanceServiceInformController", "fingerprint": "${fingerprint}"}`;
-    await answering(
-      await startIpmiBoard(await folder(), { port, serialPort, machine: await talkingMachine(await folder(), words) }),
-      power,
-    );
-    const consoles = rackConsoles(nodeClock);
-    opened.push(consoles);
-    consoles.follow(entry, power);
-    await run([switchOn({ ...common, entry, power, fromNetwork: true })]);
-    let named: string | undefined;
-    while (named === undefined) {
-      await nodeClock.sleep(millis(200));
-      named = await consoles.certificateOf('cp-1', fingerprint, signal);
-    }
-    expect(named).toBe(fingerprint);
-    await run([switchOff({ ...common, name: 'cp-1', power, how: 'hard' })]);
-    expect(await power.status(signal)).toBe('off');
-  });
-
   it('of OpenIPMI: the old system is picked in the menu of systemd-boot, past entries that would reset the machine', {
     timeout: 240_000,
   }, async () => {

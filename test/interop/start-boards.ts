@@ -9,6 +9,9 @@ export interface Board {
   close(): Promise<void>;
 }
 
+/** Starts the program of a board: here, unless it is to be in a network of its own. */
+export type StartProgram = (program: string, args: readonly string[]) => Promise<Board>;
+
 export const boardLogin = { user: 'operator', password: 'secret' };
 /** The same, as sushy-tools wants it: bcrypt. */
 const hashed = 'operator:$2b$04$nW3kHkUPmD5E2jQygYm65OYG16TK0aQl9uZZNURYaDihBTN7mA4Cq\n';
@@ -17,6 +20,7 @@ const hashed = 'operator:$2b$04$nW3kHkUPmD5E2jQygYm65OYG16TK0aQl9uZZNURYaDihBTN7
 export async function startSushy(
   folder: string,
   { port, identity, uuids }: { port: number; identity: { cert: string; key: string }; uuids: readonly string[] },
+  start: StartProgram = run,
 ): Promise<Board> {
   const systems = uuids.map((uuid) => ({ uuid, name: uuid, power_state: 'Off', nics: [] }));
   await mkdir(join(folder, 'state'));
@@ -33,7 +37,7 @@ export async function startSushy(
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
   const tls = ['--ssl-certificate', join(folder, 'cert.pem'), '--ssl-key', join(folder, 'key.pem')];
   const where = ['-i', '127.0.0.1', '-p', String(port), '--config', join(folder, 'sushy.conf')];
-  return run(pythonWith('sushy_tools') ?? 'python3', ['-m', 'sushy_tools.emulator.main', '--fake', ...where, ...tls]);
+  return start(pythonWith('sushy_tools') ?? 'python3', ['-m', 'sushy_tools.emulator.main', '--fake', ...where, ...tls]);
 }
 
 /**
@@ -42,6 +46,7 @@ export async function startSushy(
 export async function startIpmiBoard(
   folder: string,
   { port, serialPort, machine }: { port: number; serialPort: number; machine: string },
+  start: StartProgram = run,
 ): Promise<Board> {
   const auth = 'none md2 md5 straight';
   const files = {
@@ -88,7 +93,7 @@ done
   await chmod(join(folder, 'chassis'), 0o755);
   await mkdir(join(folder, 'state'));
   const at = ['-c', join(folder, 'lan.conf'), '-f', join(folder, 'board.emu'), '-s', join(folder, 'state'), '-n'];
-  const board = await run('ipmi_sim', at);
+  const board = await start('ipmi_sim', at);
   return {
     async close() {
       await board.close();

@@ -1,0 +1,72 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { stringify } from 'yaml';
+import type { StampedEvent } from '../../../core/event.ts';
+import { boardLogin } from '../../interop/start-boards.ts';
+import { labMachines } from '../../lab/lab-scenario.fixture.ts';
+import { ProvisioningNetwork } from '../provisioning-network.ts';
+import type { RunningProgram } from '../running-program.ts';
+
+/** Of the simulated Talos, on the loopback of the hall. */
+export const net = 98;
+export const { mac = '', uuid = '' } = labMachines({ net })[0] ?? {};
+export const patienceMillis = 400_000;
+
+/** ipmi_sim does not tell its ciphers, for which ipmitool would ask 10 s before each call. What a console shows is also kept for the test. */
+const ipmitool = (folder: string) => `#!/bin/bash
+case "$*" in *'sol activate'*) exec > >(tee -a ${folder}/console) ;; esac
+exec /usr/bin/ipmitool -C 3 "$@"
+`;
+
+/** A network with a DHCP server, and an operator whose rack file names one machine with this controller. Gone when the test ends. */
+export async function openHall(bmc: { readonly port: number } & Record<string, unknown>) {
+  const folder = await mkdtemp(join(tmpdir(), 'rackwright-hall-'));
+  const network = new ProvisioningNetwork(`rw-${process.pid}-${bmc.port}`);
+  onTestFinished(async () => {
+    await network.close();
+    await rm(folder, { recursive: true, force: true });
+  });
+  await network.open();
+  await network.startDhcpServer('silent');
+  const machine = { name: 'cp-1', role: 'controlplane', mac, uuid, address: '10.98.0.11' };
+  const rackFile = {
+    ...{ apiVersion: 'rackwright.dev/v1alpha1', kind: 'Rack', name: 'hall' },
+    ...{ talos: { version: 'v1.13.9' }, kubernetes: { version: 'v1.34.1' } },
+    network: { interface: 'br0', subnet: '10.98.0.0/24', vip: '10.98.0.10' },
+    boot: { uki: { amd64: 'uki-amd64.efi' } },
+    cluster: { cni: 'flannel' },
+    machines: [{ ...machine, disk: { serial: 'cp-1-disk-0' }, bmc: { address: '127.0.0.1', ...bmc } }],
+    flux: {
+      manifest: resolve('test/lab/flux-install.yaml'),
+      source: { kind: 'OCIRepository', url: 'oci://registry.example/hall', tag: 'v1' },
+    },
+  };
+  await writeFile(join(folder, 'rack.yaml'), stringify(rackFile));
+  await writeFile(join(folder, 'ipmitool'), ipmitool(folder), { mode: 0o755 });
+  await writeFile(join(folder, 'console'), '');
+  const login = [`RACKWRIGHT_BMC_USER=${boardLogin.user}`, `RACKWRIGHT_BMC_PASSWORD=${boardLogin.password}`];
+  const operator = ['-i', '-C', folder, `HOME=${folder}`, `PATH=${folder}:${process.env['PATH']}`, ...login];
+  const command = [...operator, process.execPath, resolve('dist/bin/rackwright.js')];
+  return {
+    folder,
+    network,
+    rackwright: (...words: readonly string[]) => network.start('env', [...command, ...words, '-o', 'json']),
+    /** Resolves when the controller has its port. */
+    startBoard: async (program: string, args: readonly string[]) => {
+      const board = network.start(program, args);
+      const listens = network.start('sh', ['-c', `until ss -Hlntu sport ${bmc.port} | grep .; do sleep 0.2; done`]);
+      await listens.until(`${program} listens`, patienceMillis, (printed) => printed || undefined);
+      return { close: () => board.stop() };
+    },
+  };
+}
+
+/** The first thing that `find` makes of an event of a command. */
+export const firstOf = <T>(command: RunningProgram, what: string, find: (event: StampedEvent) => T | undefined) =>
+  command.until(what, patienceMillis, (printed) =>
+    (printed.match(/^\{.*\}\n/gm) ?? [])
+      .map((line) => find(JSON.parse(line) as StampedEvent))
+      .find((found) => found !== undefined),
+  );

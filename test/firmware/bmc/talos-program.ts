@@ -1,0 +1,15 @@
+/**
+ * The Talos API of a guest that has none: a simulated one in maintenance mode, at the address and port that are given. It prints its
+ * fingerprint, and listens when a line is typed.
+ */
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { pipeline } from 'node:stream';
+import { probeCertificate } from '../../../talos/wire/probe-certificate.ts';
+import { startLoneNode } from '../../lab/lone-node.fixture.ts';
+
+const [net, host, port] = process.argv.slice(2);
+const { address } = await startLoneNode({ net: Number(net), talosVersion: 'v1.13.9', isInstalled: false, speed: 10 });
+console.log(`fingerprint ${(await probeCertificate({ address })).fingerprint}`);
+await once(process.stdin, 'data');
+createServer((guest) => pipeline(guest, connect(50_000, address), guest, () => undefined)).listen(Number(port), host);
