@@ -8,8 +8,10 @@ const refused = new Error('refused');
 const refuse = (): never => {
   throw refused;
 };
+/** Made once: to take down a stack costs more than to ask zod. */
+const undecided = new Error('only zod knows');
 const askZod = (): never => {
-  throw new Error('only zod knows');
+  throw undecided;
 };
 
 /**

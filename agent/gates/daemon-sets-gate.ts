@@ -2,10 +2,13 @@ import { dig, digList, isCordoned, type KubeObject, nodeReadiness } from '../../
 import { type Gate, type GateAnswer, pass, wait } from '../../core/plan/gate.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 import { ownersOf, type Pod, podName } from '../drain/pod.ts';
+import { filterOnce } from './filter-once.ts';
 
 const isMissed = (pod: Pod): boolean =>
   pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') !== true &&
   ownersOf(pod).some(({ kind }) => kind === 'DaemonSet');
+
+const missedOf = filterOnce(isMissed);
 
 const takesPods = (node: KubeObject): boolean =>
   nodeReadiness(node).kind === 'ready' &&
@@ -33,7 +36,7 @@ export const daemonSetsGate = (
     kube(async (client) => {
       const isOwn = 'on' in where;
       const pods = await (isOwn ? client.podsOn(where.on, signal) : client.list('v1', 'Pod', undefined, signal));
-      const missed: readonly Pod[] = pods.filter(isMissed);
+      const missed = missedOf(pods);
       if (missed.length === 0) return pass;
       const nodes = await client.list('v1', 'Node', undefined, signal);
       const takers = new Set(nodes.filter(takesPods).map(({ metadata }) => metadata.name)).difference(

@@ -1,10 +1,13 @@
 import { type KubeObject, nodeReadiness } from '../../cluster/index.ts';
 import { type Gate, pass, wait } from '../../core/plan/gate.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
+import { filterOnce } from './filter-once.ts';
+
+const notReady = filterOnce((node: KubeObject) => nodeReadiness(node).kind !== 'ready');
 
 /** Why these machines may not go down: who is away already, in words. */
 export function reasonToStay(nodes: readonly KubeObject[], going: readonly string[]): string | undefined {
-  const away = nodes
+  const away = notReady(nodes)
     .filter(({ metadata }) => !going.includes(metadata.name))
     .flatMap((node) => {
       const readiness = nodeReadiness(node);
