@@ -10,7 +10,7 @@ export async function measureInstalls(machines: number): Promise<Record<'screen'
     const site = await startLargeSite({
       machines,
       speed: 1,
-      catchesUp: true,
+      isRealTime: true,
       launch: [process.execPath, '--import', terminal],
     });
     const begun = performance.now();

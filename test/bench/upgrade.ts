@@ -17,8 +17,8 @@ const { startLargeSite } = await import('../sim/start-large-site.ts');
 const launch = [process.execPath, '--import', resolve('dist/test/attack/watch-process.js')];
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'os'];
 
-async function installed(size: number, catchesUp = false) {
-  const site = await startLargeSite({ machines: size, speed: 1, catchesUp, launch });
+async function installed(size: number, isRealTime = false) {
+  const site = await startLargeSite({ machines: size, speed: 1, isRealTime, launch });
   const { exitCode, events } = await site.up(['--yes', '--parallel', '200']);
   if (exitCode !== 0) throw new Error(`not installed: ${JSON.stringify(events.at(-1))}`);
   await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));

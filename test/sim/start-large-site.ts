@@ -12,7 +12,7 @@ export function startLargeSite({
   ...wish
 }: { readonly machines: number } & Pick<
   Parameters<typeof startSite>[0],
-  'speed' | 'catchesUp' | 'launch'
+  'speed' | 'isRealTime' | 'launch'
 >): Promise<Site> {
   const { scenario, rackFile } = largeRack({
     machines,

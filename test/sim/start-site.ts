@@ -13,7 +13,7 @@ import { renderDemoRackFile } from '../lab/render-demo-rack-file.ts';
 import type { RackScenario } from '../lab/scenario.ts';
 import { maintenanceIdentity } from '../lab/sim-pki.ts';
 import { type SimRack, startRack } from '../lab/sim-rack.ts';
-import { shareTime } from '../lab/time/shared-time.ts';
+import { realTime, shareTime } from '../lab/time/shared-time.ts';
 
 export interface SiteRun {
   /** `null` when a signal ended it. */
@@ -102,8 +102,8 @@ export async function startSite(options: {
   readonly number: number;
   /** How many times as fast as ours its time goes, on a computer that keeps up. */
   readonly speed: number;
-  /** See `shareTime`. */
-  readonly catchesUp?: boolean;
+  /** Its time is that of this computer, whatever `speed` says. */
+  readonly isRealTime?: boolean;
   readonly change?: (scenario: RackScenario) => RackScenario;
   readonly changeFile?: (rackFile: string) => string;
   /** Machines have management controllers, and are off until somebody switches them on. */
@@ -142,7 +142,7 @@ export async function startSite(options: {
     lan: { ...lan, dhcpServer: inSubnet(number, lan.dhcpServer) },
     machines: machines.map((machine) => ({ ...machine, leasedAddress: inSubnet(number, machine.leasedAddress) })),
   });
-  const time = shareTime(options);
+  const time = options.isRealTime ? realTime : shareTime(options);
   const rack = await startRack(scenario, time.clock).catch(async (reason: unknown) => {
     await time.close();
     throw reason;

@@ -1,9 +1,10 @@
-import { type Millis, millis, seconds } from '../../core/values/millis.ts';
+import { type Millis, millis } from '../../core/values/millis.ts';
 import { renderPlan } from '../answers/render-plan.ts';
 import type { KeyPress } from '../pages/key-press.ts';
 import type { RunBrowser } from '../pages/run-browser.ts';
 import { foldView } from '../run/fold-view.ts';
 import { emptyView } from '../run/run-view.ts';
+import { framePauses } from '../screen/frame-pauses.ts';
 import { letGo } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
 import { renderFinished } from '../screen/render-finished.ts';
@@ -12,17 +13,6 @@ import { TerminalOutput } from '../screen/terminal-output.ts';
 import { askToWrite } from './ask-to-write.ts';
 import type { Face, FaceOptions } from './face.ts';
 import { openSink } from './sink.ts';
-
-/** At most ten frames a second. */
-const shortestPause = millis(100);
-
-const longestPause = seconds(2);
-
-/**
- * Writing to a terminal blocks the whole process for as long as the line takes, and a serial line at 9600 baud takes
- * long: after each frame comes a pause of this many times what the frame took, so that boots are still answered.
- */
-const pausePerFrame = 9;
 
 /** The live screen: what is finished scrolls by above; below, the page of the run is drawn in place, and takes keys. */
 export function createScreenFace(options: FaceOptions): Face {
@@ -37,8 +27,11 @@ export function createScreenFace(options: FaceOptions): Face {
   let pending: FinishedLine[] = [];
   let keys = 0;
   let isDirty = false;
+  let isPressed = false;
   let drawnSecond = 0;
-  let frameTook = millis(0);
+  let pauses = framePauses(millis(0));
+  /** By the steady clock. */
+  let newsDueAt = 0;
   let screen: LiveScreen | undefined;
   let browser: RunBrowser | undefined;
   // A terminal that is hung up while it is read must not end the process.
@@ -57,11 +50,12 @@ export function createScreenFace(options: FaceOptions): Face {
     if ('name' in key && key.name === 'interrupt') onInterrupt?.();
     else browser?.press(key, view, now(), terminal);
     isDirty = true;
+    isPressed = true;
   };
 
   const paint = async (): Promise<void> => {
     isDirty = false;
-    const begun = clock.monotonic();
+    isPressed = false;
     drawnSecond = secondOf(now());
     const lines = pending;
     pending = [];
@@ -70,17 +64,18 @@ export function createScreenFace(options: FaceOptions): Face {
     const onKey = onInterrupt === undefined ? undefined : press;
     screen ??= (await import('../screen/open-screen.tsx')).openScreen(terminal, { ...options, onKey, isAlone: false });
     const isStill = onKey === undefined || closing.signal.aborted;
+    const begun = clock.monotonic();
     await screen.paint(browser.render(view, now(), terminal, isStill), lines);
-    frameTook = millis(clock.monotonic() - begun);
+    pauses = framePauses(millis(clock.monotonic() - begun));
+    newsDueAt = begun + pauses.beforeNews;
   };
 
   const draw = async (): Promise<void> => {
     while (!closing.signal.aborted) {
       const isStale =
         screen !== undefined && view.outcome === undefined && secondOf(clock.now().getTime()) !== drawnSecond;
-      if (isDirty || isStale) await inTurn(paint);
-      const pause = Math.min(longestPause, Math.max(shortestPause, pausePerFrame * frameTook));
-      await clock.sleep(millis(pause), closing.signal);
+      if (isPressed || ((isDirty || isStale) && clock.monotonic() >= newsDueAt)) await inTurn(paint);
+      await clock.sleep(pauses.beforeKey, closing.signal);
     }
   };
   const drawing = draw();

@@ -6,17 +6,17 @@ import { SteppedClock } from './stepped-clock.ts';
 /** The clock of a process that joined a `SharedTime`. The process ends with whoever leads it. */
 export async function followTime(): Promise<Clock> {
   const clock = new SteppedClock(nodeClock);
-  const begun = Promise.withResolvers<undefined>();
-  process.on('message', ({ at }: { readonly at: number }) => {
+  const begun = Promise.withResolvers<Clock>();
+  process.on('message', ({ at }: { readonly at?: number }) => {
+    begun.resolve(at === undefined ? nodeClock : clock);
+    if (at === undefined) return;
     clock.stepTo(millis(at));
-    begun.resolve(undefined);
     // Behind the second one lies a whole turn of the event loop, with all that had arrived.
     setImmediate(() => setImmediate(say));
   });
   process.once('disconnect', () => process.exit(1));
   say();
-  await begun.promise;
-  return clock;
+  return begun.promise;
 }
 
 const say = () => process.send?.('here');

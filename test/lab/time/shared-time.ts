@@ -19,17 +19,18 @@ export interface SharedTime {
   close(): Promise<void>;
 }
 
+/** For who measures: real machines do not stand still while a command computes, and neither does its own clock. */
+export const realTime: SharedTime = {
+  clock: nodeClock,
+  join: (command) => void command.once('message', () => command.send({})),
+  close: async () => undefined,
+};
+
 /** Not more often than that, so that files and keys, on which no event loop waits, take their share of it. */
 const stepEvery = millis(4);
 
-/** `speed`: how many times as fast as ours this time may be. `catchesUp`, for who measures: what a step has waited passes with the next, as real machines do not stand still while a command computes. */
-export function shareTime({
-  speed,
-  catchesUp = false,
-}: {
-  readonly speed: number;
-  readonly catchesUp?: boolean;
-}): SharedTime {
+/** `speed`: how many times as fast as ours this time may be. */
+export function shareTime({ speed }: { readonly speed: number }): SharedTime {
   if (!(speed > 0)) throw new RangeError(`time cannot run at speed ${speed}`);
   const clock = new SteppedClock(nodeClock);
   const followers = new Set<{ step(at: number): Promise<void> }>();
@@ -37,10 +38,8 @@ export function shareTime({
   const span = stepEvery * speed;
 
   const run = async () => {
-    const begun = nodeClock.monotonic();
     for (let at: number = span; !end.signal.aborted; at += span) {
       await nodeClock.sleep(stepEvery, end.signal);
-      if (catchesUp) at = (nodeClock.monotonic() - begun) * speed;
       clock.stepTo(millis(at));
       await turn();
       await Promise.all([...followers].map((follower) => follower.step(at)));
