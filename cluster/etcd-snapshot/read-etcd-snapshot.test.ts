@@ -28,11 +28,11 @@ function withHash(change: (database: Buffer) => void): Buffer {
 }
 
 describe('readEtcdSnapshot', () => {
-  it('reads revision, keys and members of a real one as etcdctl does', async () => {
+  it('reads revision, keys and members of a real one as etcdutl does', async () => {
     expect(await read(real)).toEqual({
       revision: 8,
       keys: 7,
-      totalKeys: 11,
+      totalKeys: 4,
       members: [{ id: expect.stringMatching(/^[0-9a-f]{14,16}$/) as string, name: 'cp-1', isLearner: false }],
       sizeBytes: 20_512,
     });

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { BinaryReader } from '@bufbuild/protobuf/wire';
 import { z } from 'zod';
 import type { ReadableFile } from '../../core/ports.ts';
 import { type BoltFile, openBolt } from './bolt-file.ts';
@@ -11,7 +12,7 @@ export interface EtcdSnapshot {
   readonly revision: number;
   /** Versions of keys: etcd keeps each until it is compacted. */
   readonly keys: number;
-  /** Entries of all buckets: TOTAL KEYS of `etcdutl snapshot status`. */
+  /** Keys that are there at that revision: TOTAL KEYS of `etcdutl snapshot status` from v3.6 on. */
   readonly totalKeys: number;
   readonly members: readonly SnapshotMember[];
   readonly sizeBytes: number;
@@ -48,14 +49,15 @@ export async function readEtcdSnapshot(file: ReadableFile, name: string): Promis
 }
 
 async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeBytes'>> {
-  let [revision, keys, totalKeys] = [0, 0, 0];
+  let [revision, keys] = [0, 0];
+  const present = new Set<string>();
   const members: SnapshotMember[] = [];
   const seen = new Set<string>();
   for await (const { bucket, entries } of walkBuckets(bolt)) {
     seen.add(bucket);
-    totalKeys += entries.length;
     if (bucket === 'key') {
       keys += entries.length;
+      for (const entry of entries) present[isDeletion(entry) ? 'delete' : 'add'](readKeyName(entry, bolt));
       // The key is the revision, so that the last one is the newest (etcd, server/storage/mvcc/revision.go).
       const newest = entries.at(-1)?.key;
       if (newest !== undefined && newest.length >= 8) revision = Number(newest.readBigUInt64BE(0));
@@ -65,7 +67,21 @@ async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeByte
   const rootAt = bolt.rootPage * bolt.pageBytes;
   for (const bucket of ['key', 'members'])
     if (!seen.has(bucket)) throw bolt.damaged(rootAt, `there is no bucket ${bucket}, which etcd always has`);
-  return { revision, keys, totalKeys, members };
+  return { revision, keys, totalKeys: present.size, members };
+}
+
+/** A `t` behind the 17 bytes of the revision (etcd, server/storage/mvcc/revision.go). */
+const isDeletion = ({ key }: BoltEntry): boolean => key.toString('latin1', 17) === 't';
+
+/** The first field of a `KeyValue` (etcd, api/mvccpb/kv.proto). */
+function readKeyName({ key, value }: BoltEntry, bolt: BoltFile): string {
+  try {
+    const reader = new BinaryReader(value);
+    reader.tag();
+    return Buffer.from(reader.bytes()).toString('latin1');
+  } catch {
+    throw bolt.damaged(bolt.rootPage * bolt.pageBytes, `the key of revision ${key.toString('hex')} cannot be read`);
+  }
 }
 
 function readMember({ key, value }: BoltEntry, bolt: BoltFile): SnapshotMember {

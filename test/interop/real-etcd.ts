@@ -22,6 +22,7 @@ export async function runEtcdctl(...words: readonly string[]): Promise<string> {
 /**
  * Starts members of one new cluster on a loopback address, each with its data in a folder of its name, and waits until they serve.
  * `peers`: where a member was restored to before, which has its cluster already. `command`: another etcd than that of the system.
+ * `advertise`: where the others are to call a member that listens at this URL.
  */
 export async function startEtcd(
   names: readonly string[],
@@ -30,21 +31,25 @@ export async function startEtcd(
     directory,
     peers = [],
     flags = [],
+    advertise = async (_name, url) => url,
     command: [program = 'etcd', ...words] = [],
   }: {
     address: string;
     directory: string;
     peers?: readonly string[];
     flags?: readonly string[];
+    advertise?: (name: string, url: string) => Promise<string>;
     command?: readonly string[];
   },
 ): Promise<readonly RealMember[]> {
   const places = [];
-  for (const [at, name] of names.entries())
-    places.push({ name, client: await freeUrl(address), peer: peers[at] ?? (await freeUrl(address)) });
+  for (const [at, name] of names.entries()) {
+    const listen = peers[at] ?? (await freeUrl(address));
+    places.push({ name, client: await freeUrl(address), listen, peer: await advertise(name, listen) });
+  }
   const all = places.map(({ name, peer }) => `${name}=${peer}`).join();
-  const members = places.map(({ name, client, peer }): RealMember => {
-    const urls = ['--listen-client-urls', client, '--advertise-client-urls', client, '--listen-peer-urls', peer];
+  const members = places.map(({ name, client, listen, peer }): RealMember => {
+    const urls = ['--listen-client-urls', client, '--advertise-client-urls', client, '--listen-peer-urls', listen];
     const cluster = ['--initial-advertise-peer-urls', peer, '--initial-cluster', all];
     const data = ['--name', name, '--max-txn-ops', '5000', '--data-dir', join(directory, name)];
     const child = spawn(program, [...words, ...data, ...urls, ...cluster, ...flags], {

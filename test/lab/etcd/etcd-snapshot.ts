@@ -26,8 +26,10 @@ export function databaseOf({ id, listed }: EtcdCluster): Buffer {
     .map((member) => ({ key: Buffer.from(member.id.toString(16)), value: Buffer.from(describe(member)) }))
     .toSorted((one, other) => one.key.compare(other.key));
   const firstRevision = Buffer.from('0000000000000002' + '5f' + '0000000000000000', 'hex');
+  // A KeyValue of protobuf: field 1, nine bytes.
+  const firstKey = Buffer.from('\x0a\x09/registry');
   const buckets = [
-    { key: Buffer.from('key'), value: bucketOf([{ key: firstRevision, value: Buffer.alloc(0) }]), isBucket: true },
+    { key: Buffer.from('key'), value: bucketOf([{ key: firstRevision, value: firstKey }]), isBucket: true },
     { key: Buffer.from('members'), value: bucketOf(members), isBucket: true },
   ];
   leafOf(3, buckets).copy(database, 3 * pageBytes);

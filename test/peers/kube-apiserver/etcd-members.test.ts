@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { chooseMembers } from '../../../agent/backup/choose-members.ts';
+import { reasonNotToStop } from '../../../agent/gates/etcd-majority-gate.ts';
 import { corruptMemberPlan } from '../../../agent/mend-member/corrupt-member-plan.ts';
 import { corruptMembers } from '../../../agent/mend-member/corrupt-members.ts';
 import type { MemberSite } from '../../../agent/mend-member/member-site.ts';
@@ -12,12 +13,14 @@ import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
+import { askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { talosFailed } from '../../../talos/wire/talos-faults.ts';
 import { applyStep } from '../../fakes/apply-step.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
 import { type RealMember, startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
 import { statusOfMember, talosOfMember } from '../../interop/talos-of-member.ts';
 import { scaledClock } from '../../lab/time/scaled-clock.ts';
+import { PeerNetwork } from './peer-network.ts';
 import { buildControlPlane } from './start-control-plane.ts';
 
 const address = '127.104.0.5';
@@ -26,6 +29,7 @@ const { signal } = new AbortController();
 const soon = { timeout: 60_000, interval: 250 };
 let program: string;
 let directory: string;
+let network: PeerNetwork;
 let members: readonly RealMember[] = [];
 
 beforeAll(async () => {
@@ -33,6 +37,7 @@ beforeAll(async () => {
 });
 afterEach(async () => {
   await stopEtcd(members);
+  network.close();
   await rm(directory, { recursive: true, force: true });
 });
 
@@ -52,7 +57,9 @@ async function start(count: number): Promise<MemberSite> {
     '--election-timeout=3000',
     '--backend-batch-limit=1',
   ];
-  members = await startEtcd(names, { address, directory, flags, command: [program, 'etcd-member'] });
+  network = new PeerNetwork();
+  const advertise = (name: string, url: string) => network.plug(name, url);
+  members = await startEtcd(names, { address, directory, flags, advertise, command: [program, 'etcd-member'] });
   for (const one of members) if (one.name !== 'cp-1') await talosOfMember(one, members).etcdForfeitLeadership();
   return {
     controlPlanes: names.map((name, at) => ({
@@ -120,6 +127,33 @@ describe('real members of etcd', { timeout: 180_000 }, () => {
     expect(await drop('a member without a name', BigInt(`0x${/Member +(\w+) added/.exec(said)?.[1]}`))).toEqual([]);
     expect(await listed()).toEqual(['cp-1', 'cp-2', 'cp-3', 'cp-4']);
   });
+
+  it.each([
+    { count: 3, apart: ['cp-1'] },
+    { count: 5, apart: ['cp-1', 'cp-2'] },
+  ])(
+    'of $count: while $apart run on and hear nobody else, nobody goes down, and no snapshot is theirs',
+    async ({ count, apart }) => {
+      const site = await start(count);
+      const { controlPlanes, talos } = site;
+      const { etcdctl } = memberOf('cp-3');
+      network.split(apart);
+      await vi.waitFor(() => etcdctl('put', 'written', 'without them'), soon);
+      for (const name of apart)
+        await vi.waitFor(async () => expect((await statusOfMember(memberOf(name))).leader).toBeUndefined(), soon);
+
+      const cluster = await askEtcdCluster(controlPlanes, talos, signal);
+      const ill = cluster.members.filter(({ isHealthy }) => !isHealthy).map(({ hostname }) => hostname);
+      expect([ill.toSorted(), cluster.isLeaderless ?? false]).toEqual([apart, false]);
+      expect(controlPlanes.filter(({ name }) => reasonNotToStop(cluster, name) === undefined)).toEqual([]);
+      const sources = (await chooseMembers(controlPlanes, talos, signal)).map(({ entry }) => entry.name);
+      const others = controlPlanes.map(({ name }) => name).slice(apart.length);
+      expect(sources.slice(0, others.length).toSorted()).toEqual(others);
+
+      network.split([]);
+      expect(await vi.waitFor(() => memberOf('cp-1').etcdctl('get', 'written'), soon)).toContain('without them');
+    },
+  );
 
   it('of three: the leader, in whose file a byte was changed, leaves, and the others take writes again with the right data', async () => {
     const site = await start(3);

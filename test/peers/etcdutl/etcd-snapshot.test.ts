@@ -3,17 +3,23 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
-import { readEtcdSnapshot } from '../../cluster/index.ts';
-import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
+import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { readEtcdSnapshot } from '../../../cluster/index.ts';
+import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
+import { buildGo } from '../build-go.ts';
+import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
 
 let directory: string;
 let etcd: RealMember;
+let etcdutl: string;
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
-  const [member] = await startEtcd(['cp-1'], { address: '127.104.0.1', directory });
+  etcdutl = await buildGo('etcdutl', { program: 'go.etcd.io/etcd/etcdutl/v3' });
+  const command = [await buildControlPlane(), 'etcd-member'];
+  const [member] = await startEtcd(['cp-1'], { address: '127.104.0.1', directory, command });
   if (member === undefined) throw new Error('etcd did not start');
   etcd = member;
 });
@@ -23,23 +29,25 @@ afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-it('reads a snapshot of a real etcd as its own tool does: branches, values longer than a page, and what was deleted', async () => {
+it('reads a snapshot of etcd 3.6 as etcdutl does: branches, values longer than a page, and what was deleted', async () => {
   const path = join(directory, 'snapshot.db');
   const keys = Array.from({ length: 2000 }, (_, index) => `/registry/pods/${index % 10}-${index}`);
   await transact(keys.map((key) => `put ${key} ${'x'.repeat(200)}`));
   await etcd.etcdctl('put', '/registry/large', 'y'.repeat(100_000));
   await etcd.etcdctl('del', '/registry/pods/7-', '--prefix');
+  await etcd.etcdctl('put', '/registry/pods/7-7', 'back again');
   await etcd.etcdctl('snapshot', 'save', path);
 
   const file = await nodeFiles.open(path);
   if (file === undefined) throw new Error('etcdctl wrote no snapshot');
   const ours = await readEtcdSnapshot(file, path);
   await file.close();
-  const { revision, totalKey } = JSON.parse(await etcd.etcdctl('snapshot', 'status', path, '-w', 'json')) as {
+  const { stdout } = await execa(etcdutl, ['snapshot', 'status', path, '-w', 'json']);
+  const { revision, totalKey } = JSON.parse(stdout) as {
     revision: number;
     totalKey: number;
   };
-  expect(ours).toMatchObject({ revision, totalKeys: totalKey, keys: 2000 + 1 + 200 });
+  expect(ours).toMatchObject({ revision, totalKeys: totalKey, keys: 2000 + 1 + 200 + 1 });
   const [id] = (await etcd.etcdctl('member', 'list')).split(',');
   expect(ours.members).toEqual([{ id, name: 'cp-1', isLearner: false }]);
 });
