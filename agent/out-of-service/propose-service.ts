@@ -1,3 +1,4 @@
+import { inSequence } from '../../core/plan/in-sequence.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
@@ -5,8 +6,9 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
+import { backUpFirst } from '../backup/back-up-first.ts';
 import { findFence } from '../remove-dead/fence.ts';
-import { proveSilent } from '../remove-dead/prove-silent.ts';
+import { proveSilent, stillSilentGate } from '../remove-dead/prove-silent.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
 import { putBackInService, rememberedBootOf, takeOutOfService, volumesLeave } from './take-out-of-service.ts';
 
@@ -20,17 +22,17 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
   const { kube } = rack.cluster;
   const fence = await findFence(rack, entry);
   const planNow = (): Plan => {
-    const silent = proveSilent({ ...removeDeadSite(rack, entry, { isKubeThere: true }).silence, name });
-    const off = fence === undefined ? [] : [fence.step([silent.id])];
-    const out = {
-      ...takeOutOfService(
-        name,
-        kube,
-        [silent, ...off].slice(-1).map(({ id }) => id),
-      ),
-      ...(fence === undefined ? {} : { gates: [fence.gate] }),
-    };
-    return [silent, ...off, out, volumesLeave(name, kube, [out.id])];
+    const { silence, backup } = removeDeadSite(rack, entry, { isKubeThere: true });
+    return inSequence([
+      proveSilent({ ...silence, name }),
+      ...(fence === undefined ? [] : [fence.step([])]),
+      backUpFirst({ ...backup, after: [] }),
+      {
+        ...takeOutOfService(name, kube, []),
+        gates: [stillSilentGate({ ...silence, name }), ...(fence === undefined ? [] : [fence.gate])],
+      },
+      volumesLeave(name, kube, []),
+    ]);
   };
   const plan = planNow();
   const view = await viewOf(rack, entry, plan);

@@ -1,5 +1,6 @@
 import { internalAddresses, type KubeClient, type KubeObject } from '../../cluster/index.ts';
 import { defineFault, faultFrom } from '../../core/fault.ts';
+import { type Gate, pass, wait } from '../../core/plan/gate.ts';
 import { blocked, done, type Step } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
@@ -11,7 +12,7 @@ const notSilent = defineFault<{ name: string; why: string }>('installer/not-sile
   kind: 'operator',
   exitCode: 3,
   title: ({ name, why }) => `${name} is not dead: ${why}`,
-  state: () => 'Nothing was changed.',
+  state: () => 'Nothing more was taken from it.',
   remedy: ({ name }) =>
     `Run rackwright reset without --dead for ${name}: it leaves by itself and its disk is wiped. If it is to be taken for dead, switch it off first.`,
 });
@@ -43,17 +44,8 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
   let doubtfulSince: Millis | undefined;
   let isKubeSilent = false;
   const hears = async (signal: AbortSignal): Promise<string | undefined> => {
-    for (const address of addresses()) {
-      const answer = await look(address, signal).catch((thrown: unknown) => faultFrom(thrown));
-      if ('mode' in answer) {
-        const macs = answer.links.filter(({ isPhysical }) => isPhysical).map(({ mac }) => mac);
-        const { uuid } = answer;
-        if (!isIt({ macs, ...(uuid === undefined ? {} : { uuid }) })) continue;
-        throw notSilent({ name, why: `its Talos answers at ${address} and is ${answer.stage}` });
-      }
-      if (answer.kind === 'bug') throw answer;
-      if (answer.code !== 'talos/unreachable') return answer.message;
-    }
+    const doubt = await hearTalos({ name, addresses, isIt, look }, signal);
+    if (doubt !== undefined) return doubt;
     isKubeSilent = false;
     return kube(async (client) => {
       const node = await nodeOf(name, addresses(), client, signal);
@@ -92,6 +84,35 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
       );
     },
   };
+}
+
+type Listening = Omit<ProveSilent, 'kube' | 'clock'>;
+
+/** A backup lies between the proof of silence and what rests on it, and may take minutes. */
+export const stillSilentGate = (listening: Listening): Gate => ({
+  id: 'still-silent',
+  title: 'The dead machine has not come back',
+  isFinal: true,
+  async check(_found, signal) {
+    const doubt = await hearTalos(listening, signal);
+    return doubt === undefined ? pass : wait(doubt);
+  },
+});
+
+/** Throws when the machine answers; gives why it is open who does. */
+async function hearTalos({ name, addresses, isIt, look }: Listening, signal: AbortSignal): Promise<string | undefined> {
+  for (const address of addresses()) {
+    const answer = await look(address, signal).catch((thrown: unknown) => faultFrom(thrown));
+    if ('mode' in answer) {
+      const macs = answer.links.filter(({ isPhysical }) => isPhysical).map(({ mac }) => mac);
+      const { uuid } = answer;
+      if (!isIt({ macs, ...(uuid === undefined ? {} : { uuid }) })) continue;
+      throw notSilent({ name, why: `its Talos answers at ${address} and is ${answer.stage}` });
+    }
+    if (answer.kind === 'bug') throw answer;
+    if (answer.code !== 'talos/unreachable') return answer.message;
+  }
+  return undefined;
 }
 
 /** A kubelet may have another name than its machine: the node of that name, or else one with an address of the machine. */

@@ -8,7 +8,7 @@ import { type LeaveEtcd, leaveEtcd } from '../reset/leave-etcd.ts';
 import { deleteNode } from '../reset/leave-kubernetes.ts';
 import type { Fence } from './fence.ts';
 import { noteRemoved } from './note-removed.ts';
-import { type ProveSilent, proveSilent } from './prove-silent.ts';
+import { type ProveSilent, proveSilent, stillSilentGate } from './prove-silent.ts';
 
 export interface RemoveDeadSite {
   readonly entry: MachineSpec;
@@ -41,7 +41,11 @@ export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, k
     own: async () => ({ kind: 'unclear', reason: `${name} does not answer` }),
     reasonNotTo: (cluster, id) => reasonNotToForget(cluster, id),
   });
-  const gates = [...(fence === undefined ? [] : [fence.gate]), ...(kube === undefined ? [] : [claim.gate])];
+  const gates = [
+    stillSilentGate({ ...silence, name }),
+    ...(fence === undefined ? [] : [fence.gate]),
+    ...(kube === undefined ? [] : [claim.gate]),
+  ];
   const forget = kube === undefined ? [] : [deleteNode(name, kube, [leave.id])];
-  return [silent, ...off, backedUp, ...claimed, noted, { ...leave, gates }, ...forget];
+  return [silent, ...off, backedUp, ...claimed, ...[noted, leave, ...forget].map((step) => ({ ...step, gates }))];
 }

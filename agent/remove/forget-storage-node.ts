@@ -14,7 +14,7 @@ const stillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('a
   state: ({ name }) =>
     `${name} is out of the cluster. LINSTOR still knows it, and its disks for data were not touched.`,
   remedy: ({ name }) =>
-    `Keep those disks. Mend what rackwright storage status shows and run the same command again; or give the data up: linstor node lost ${name}`,
+    `Keep those disks. Mend what rackwright storage status shows and run the same command again; or move them into a successor: rackwright node replace ${name} --keep-storage; or give the data up: linstor node lost ${name}`,
 });
 
 /** LINSTOR forgets a node that is gone, when all its volumes were seen whole without it for 25 s. Fault `agent/copies-needed`. */

@@ -9,13 +9,17 @@ import { runProposal } from '../../rack/run/operate.ts';
 import { proposeSteps } from '../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../rack/run/run-outcome.ts';
+import { backUpFirst } from '../backup/back-up-first.ts';
+import { backupSite } from '../backup/backup-site.ts';
 import { drainNode } from '../drain/drain-node.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
+import { isOtherMachine } from '../replace/judge-slot.ts';
+import { isRemoved, slotOf } from '../replace/slot-of.ts';
 import { cordonNode } from '../reset/leave-kubernetes.ts';
 import { proposeReset, type ResetOptions, resetSteps } from '../reset/run-reset.ts';
 import { evacuateNode } from './evacuate-node.ts';
 import { forgetEndpoint } from './forget-endpoint.ts';
-import { forgetStorageNode } from './forget-storage-node.ts';
+import { forgetStorage } from './forget-storage.ts';
 import { reasonsNotToLose } from './judge-copies.ts';
 
 /** A machine out of everything that knows it, for good; it may leave the rack file then. Never throws. */
@@ -33,11 +37,26 @@ const remove = (options: ResetOptions): RackJob => {
   };
 };
 
-/** One that answers leaves by itself and is wiped; one that does not is called dead by a person, and held when it comes back. */
 async function removeMachine(rack: OpenRack, entry: MachineSpec, options: ResetOptions): Promise<RunOutcome> {
+  const outcome = await leaveCluster(rack, entry, options);
+  if (outcome.kind !== 'done') return outcome;
+  const early = outcomeOf(await rack.execute([forgetEndpoint(rack, entry)]));
+  if (early !== undefined) return early;
+  const done = `${outcome.what}. Take ${entry.name} out of the rack file`;
+  const forgotten = await forgetStorage(rack, entry, options.approval);
+  return forgotten === undefined || forgotten.kind === 'done' ? { ...outcome, what: done } : forgotten;
+}
+
+/** One that answers leaves by itself and is wiped; one that does not is called dead by a person, and held when it comes back. */
+export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: ResetOptions): Promise<RunOutcome> {
   const { name } = entry;
-  const { approval, stop, emit } = options;
-  const seen = await machineFinder({ ...options.rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
+  const { stop, emit } = options;
+  const slot = slotOf(rack, entry);
+  // A successor that waits says nothing of the machine that has the name in the cluster.
+  const isSuccessor = (slot.past.isConfirmed || isRemoved(rack, name)) && isOtherMachine(slot);
+  const seen = isSuccessor
+    ? undefined
+    : await machineFinder({ ...options.rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
   const storage = await lookAtStorage(rack);
   if (seen?.mode === 'configured' && storage?.replicas.some(({ node }) => node === name) === true) {
     const moved = await evacuate(rack, entry, options);
@@ -45,17 +64,7 @@ async function removeMachine(rack: OpenRack, entry: MachineSpec, options: ResetO
   } else
     for (const reason of storage === undefined ? [] : reasonsNotToLose(storage, name))
       emit({ type: 'plan.doubted', reason: `Keep the disks of ${name}: ${reason}.` });
-  const outcome =
-    seen === undefined
-      ? await runProposal(rack, await proposeRemoveDead(rack, entry, options))
-      : await resetIt(rack, options);
-  if (outcome.kind !== 'done') return outcome;
-  const early = outcomeOf(await rack.execute([forgetEndpoint(rack, entry)]));
-  if (early !== undefined) return early;
-  const done = `${outcome.what}. Take ${name} out of the rack file`;
-  if (storage?.nodes.some((node) => node.name === name) !== true) return { ...outcome, what: done };
-  const plan = [forgetStorageNode(name, rack.cluster.kube, rack.ports.clock)];
-  return runProposal(rack, await proposeSteps(rack, plan, { machines: [entry], approval, done }));
+  return seen === undefined ? runProposal(rack, await proposeRemoveDead(rack, entry, options)) : resetIt(rack, options);
 }
 
 /** Pods first: a volume that is in use on a machine does not leave it. */
@@ -64,9 +73,10 @@ async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: 
   const { claim, cluster, journal } = rack;
   const cordon = { ...cordonNode(entry, cluster.kube), after: [claim.step.id] };
   const drain = drainNode(name, cluster.kube, [cordon.id]);
-  const move = { ...evacuateNode(name, cluster.kube, [drain.id]), gates: [claim.gate] };
+  const saved = backUpFirst({ ...backupSite(rack), after: [drain.id] });
+  const move = { ...evacuateNode(name, cluster.kube, [saved.id]), gates: [claim.gate] };
   return runProposal(rack, {
-    ...(await proposeSteps(rack, [claim.step, cordon, drain, move], {
+    ...(await proposeSteps(rack, [claim.step, cordon, drain, saved, move], {
       machines: [entry],
       approval,
       done: `no volume is on ${name}`,

@@ -6,12 +6,18 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { runProposal } from '../../rack/run/operate.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type AddWish, proposeNodeAdd } from '../node-add/run-node-add.ts';
+import { forgetStorage } from '../remove/forget-storage.ts';
 import { removeDeadPlan } from '../remove-dead/remove-dead-plan.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
 import { isOtherMachine, isToBeRemoved } from './judge-slot.ts';
 import { isRemoved, slotOf } from './slot-of.ts';
+
+export interface ReplaceWish extends AddWish {
+  /** The disks for data move into the successor: LINSTOR goes on counting on them. */
+  readonly keepsStorage?: boolean | undefined;
+}
 
 const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
   kind: 'operator',
@@ -26,9 +32,24 @@ const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
  * Takes a dead machine out, then installs the one that the rack file means by its name now. Each is shown and asked for by itself, and
  * whatever an earlier run has done is not done again. Fault `agent/no-successor`.
  */
-export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: AddWish): Promise<RunOutcome> {
+export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: ReplaceWish): Promise<RunOutcome> {
+  const early = await vacateSlot(rack, entry, wish);
+  if (early !== undefined) return early;
+  const addition = await proposeNodeAdd(rack, wish);
+  if ('early' in addition) return addition.early;
+  const outcome = await runProposal(rack, addition);
+  const isMember = outcome.kind === 'shown' && !rack.options.readOnly;
+  return isMember ? { kind: 'done', what: `${entry.name} is a member of the cluster` } : outcome;
+}
+
+/** Takes the old machine out of etcd, Kubernetes and LINSTOR. Gives how the run ends, unless its successor may be installed now. */
+export async function vacateSlot(
+  rack: OpenRack,
+  entry: MachineSpec,
+  wish: Pick<ReplaceWish, 'approval' | 'keepsStorage'>,
+): Promise<RunOutcome | undefined> {
   const { name } = entry;
-  const { readOnly, resumeCommand } = rack.options;
+  const { resumeCommand } = rack.options;
   const isOther = () => isOtherMachine(slotOf(rack, entry));
   const isDeadIn = await isOldThere(rack, entry);
   if (isDeadIn) {
@@ -41,10 +62,10 @@ export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: A
     const what = `${name} is out of the cluster; put another machine into its entry of the rack file`;
     return { kind: 'done', what, next: resumeCommand };
   }
-  const addition = await proposeNodeAdd(rack, wish);
-  if ('early' in addition) return addition.early;
-  const outcome = await runProposal(rack, addition);
-  return outcome.kind === 'shown' && !readOnly ? { kind: 'done', what: `${name} is a member of the cluster` } : outcome;
+  // Once the successor is being installed, the node of this name in LINSTOR is its own.
+  if (wish.keepsStorage === true || !isRemoved(rack, name)) return undefined;
+  const forgotten = await forgetStorage(rack, entry, wish.approval);
+  return forgotten?.kind === 'done' ? undefined : forgotten;
 }
 
 async function isOldThere(rack: OpenRack, entry: MachineSpec): Promise<boolean> {

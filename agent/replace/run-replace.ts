@@ -4,9 +4,9 @@ import { isForLife } from '../../rack/memory/check-settings.ts';
 import type { RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import { type NodeAddOptions, nodeAddSteps } from '../node-add/run-node-add.ts';
-import { replaceMachine } from './replace-machine.ts';
+import { type ReplaceWish, replaceMachine } from './replace-machine.ts';
 
-export interface ReplaceOptions extends NodeAddOptions {
+export interface ReplaceOptions extends NodeAddOptions, ReplaceWish {
   /** Its name in the rack file, which the new machine gets. */
   readonly machine: string;
 }

@@ -33,15 +33,15 @@ export function resetPlan({ entry, machine, etcd, kube, claim, isRunning, backup
       ? []
       : [{ ...cordonNode(entry, kube), after: [claim.step.id] }, drainNode(name, kube, [`cordon/${name}`])];
   const emptied = [...claimed, ...away].map(({ id }) => id).slice(-1);
-  const saved = entry.role === 'controlplane' ? [backUpMember(etcd, { ...backup, after: emptied })] : [];
-  const before = [...emptied, ...saved.map(({ id }) => id)].slice(-1);
+  const saved = backUpUnlessGone(etcd, { ...backup, after: emptied });
+  const before = [saved.id];
   // Whatever its role in the rack file: the machine itself says whether it is a member.
   const leave = { ...leaveEtcd({ ...etcd, entry, after: before }), gates };
   const reset = { ...resetMachine({ ...machine, entry, after: [...before, leave.id] }), gates };
   return [
     ...claimed,
     ...away,
-    ...saved,
+    saved,
     leave,
     reset,
     ...(kube === undefined ? [] : [deleteNode(name, kube, [reset.id])]),
@@ -49,10 +49,14 @@ export function resetPlan({ entry, machine, etcd, kube, claim, isRunning, backup
 }
 
 /** Who is no member takes nothing from etcd, and may be reset while it is gone for good. */
-function backUpMember({ own }: Pick<LeaveEtcd, 'own'>, backup: BackUpFirst): Step {
+function backUpUnlessGone({ own, ask }: Pick<LeaveEtcd, 'own' | 'ask'>, backup: BackUpFirst): Step {
   const step = backUpFirst(backup);
   return {
     ...step,
-    check: async (past, signal) => ((await own(signal)).kind === 'none' ? done : step.check(past, signal)),
+    async check(past, signal) {
+      const verdict = await step.check(past, signal);
+      if (verdict.kind === 'done' || (await own(signal)).kind !== 'none') return verdict;
+      return (await ask(signal)).members.length === 0 ? done : verdict;
+    },
   };
 }

@@ -5,7 +5,6 @@ import { isOutOfReach, removeMember } from '../../rack/access/remove-member.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { connectTalos } from '../../talos/index.ts';
 import { backupSite } from '../backup/backup-site.ts';
 import type { ResetSite } from './reset-plan.ts';
 
@@ -19,7 +18,7 @@ export function resetSite(
     approved,
   }: { readonly isKubeThere: boolean; readonly isRunning: boolean; readonly approved: DiskId | undefined },
 ): ResetSite {
-  const { memory, secrets, watch, cluster, claim, options } = rack;
+  const { memory, watch, cluster, claim, options } = rack;
   const { name } = entry;
   const { spec } = options.rackFile;
   const { talos, etcdCluster, kube } = cluster;
@@ -60,14 +59,11 @@ export function resetSite(
       approved,
       forget: () => memory.forgetInstall(name, `${name} is reset`),
       async reset({ address, disks, systemDisk }, signal) {
-        const keys = await secrets.keys();
-        if (keys === undefined) return;
         const disk = disks.find((one) => one.name === systemDisk);
         if (disk !== undefined && approved !== undefined) await memory.keepDisk(name, disk, approved);
-        const client = connectTalos({ address, keys });
         // Not graceful: what that does was done before, and Talos would wait for an etcd that has left already.
         const wipe = { graceful: false, reboot: true, wipe: 'SYSTEM_DISK' as const };
-        await client.reset(wipe, { signal }).finally(() => client.close());
+        await talos({ ...entry, address }, (client) => client.reset(wipe, { signal }));
       },
     },
   };

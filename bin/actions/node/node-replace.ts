@@ -7,9 +7,9 @@ import { addWishOf, type NodeAddFlags } from './node-add.ts';
 export const nodeReplace = (
   path: string,
   machine: string,
-  flags: NodeAddFlags,
+  flags: NodeAddFlags & { readonly keepStorage?: boolean },
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
   onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runReplace({ ...options, ...addWishOf(flags, ask), machine }, world),
+    runReplace({ ...options, ...addWishOf(flags, ask), machine, keepsStorage: flags.keepStorage }, world),
   );

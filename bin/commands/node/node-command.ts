@@ -49,6 +49,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     )
     .argument('<machine>', 'its name in the rack file')
     .argument('[rack-file]', 'the rack file, with mac or uuid and disk of the new machine', usualRackFile)
+    .option('--keep-storage', 'its disks for data move into the new machine: LINSTOR does not forget it')
     .option('--override <check=reason>', 'go on although this check fails (repeatable)', collect)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {
       const [machine, path] = machineAndRackFile(first, second);

@@ -1,0 +1,121 @@
+import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { MacAddress } from '../../../core/values/mac-address.ts';
+import type { TalosClient } from '../../../talos/index.ts';
+import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
+import { EtcdCluster, type EtcdMember } from '../../lab/etcd/sim-etcd.ts';
+import { seededRandom } from '../../lab/seeded-random.ts';
+
+export interface MortalMachine {
+  readonly mac: MacAddress;
+  /** Its address while it has no config. */
+  readonly leased: string;
+  isOn: boolean;
+  boots: number;
+  wipes: number;
+  config?: MachineSpec | undefined;
+  /** What its data say, also when etcd has removed it. */
+  member?: EtcdMember | undefined;
+}
+
+/** Machines without firmware and sockets, around the simulated etcd: they boot at once, and of two with one address the older answers. */
+export class MortalMachines {
+  readonly all: MortalMachine[] = [];
+  readonly etcd = new EtcdCluster('', seededRandom('mortal'));
+
+  unpack(): MortalMachine {
+    const at = this.all.length + 10;
+    const machine = {
+      mac: `52:54:00:00:00:${at}` as MacAddress,
+      leased: `10.0.0.1${at}`,
+      isOn: true,
+      boots: 0,
+      wipes: 0,
+    };
+    this.all.push(machine);
+    return machine;
+  }
+
+  off(machine: MortalMachine): void {
+    machine.isOn = false;
+    if (machine.member !== undefined) machine.member.isUp = false;
+  }
+
+  /** A control plane without data joins by itself. */
+  boot(machine: MortalMachine): void {
+    const { etcd } = this;
+    const { config } = machine;
+    machine.isOn = true;
+    machine.boots += 1;
+    if (config?.role !== 'controlplane') return;
+    machine.member ??=
+      etcd.members.size === 0
+        ? etcd.add(config.name, config.address, false)
+        : etcd.addLearner(config.name, config.address);
+    if (machine.member === undefined) return;
+    machine.member.isUp = true;
+    etcd.promote(machine.member.id);
+  }
+
+  observe(address: string): TalosObservation {
+    const { mac, config, boots } = this.#at(address);
+    const disk = {
+      name: 'sda',
+      path: '/dev/sda',
+      serial: mac,
+      sizeBytes: 10n ** 12n,
+      transport: 'sata',
+      rotational: false,
+      readOnly: false,
+      signatures: [],
+    };
+    return {
+      ...{ ...inMaintenance, address, bootMark: `${mac} ${boots}`, disks: [disk], leftovers: [] },
+      links: [{ name: 'eth0', mac, isUp: true, isPhysical: true }],
+      ...(config && { mode: 'configured', stage: 'running', systemDisk: 'sda' }),
+    };
+  }
+
+  client(address: string): TalosClient {
+    const { etcd } = this;
+    const machine = this.#at(address);
+    const own = () => {
+      if (machine.member === undefined || !etcd.members.has(machine.member.id)) throw silence(address);
+      return machine.member.id;
+    };
+    const remove = (id: bigint) => {
+      etcd.noteRemoval(id);
+      if (etcd.remove(id) !== 'removed') throw silence(address);
+    };
+    return {
+      etcdStatus: async () => ({ memberId: own(), leader: etcd.leader?.id, errors: [] }),
+      etcdAlarms: async () => [],
+      async etcdMembers() {
+        own();
+        if (!etcd.hasQuorum) throw new Error('etcdserver: no leader');
+        return etcd.listed;
+      },
+      etcdForfeitLeadership: async () => undefined,
+      etcdRemoveMember: async (id: bigint) => remove(id),
+      async etcdLeave() {
+        remove(own());
+        machine.member = undefined;
+      },
+      listFiles: () => (machine.member === undefined ? [] : [{ relativePath: 'member' }]),
+      reset: async () => {
+        this.off(machine);
+        Object.assign(machine, { config: undefined, member: undefined, wipes: machine.wipes + 1 });
+        this.boot(machine);
+      },
+    } as unknown as TalosClient;
+  }
+
+  #at(address: string): MortalMachine {
+    const machine = this.all.find(({ isOn, config, leased }) => isOn && (config?.address ?? leased) === address);
+    if (machine === undefined) throw silence(address);
+    return machine;
+  }
+}
+
+const silence = (at: string) => talosUnreachable({ at, call: 'a call', reason: 'nobody answers' });

@@ -1,0 +1,19 @@
+import { emptyDisk } from '../storage-rack.ts';
+import { MortalRack } from './mortal-rack.ts';
+
+/** Workers with a pool each, of which the first `copies` have the volume `orders`; node-1 is off. */
+export async function withDeadWorker({ copies = 3, workers = 4 } = {}): Promise<MortalRack> {
+  const rack = await MortalRack.start({ controlPlanes: 1, workers, hasLinstor: true });
+  const { pools, volumes } = rack.kubernetes.linstor;
+  const names = rack.spec.machines.slice(1).map(({ name }) => name);
+  const order = {
+    provider_kind: 'LVM_THIN',
+    device_paths: ['/dev/a1'],
+    pool_name: 'data',
+    with_storage_pool: { name: 'data' },
+  };
+  for (const name of names) pools.make({ name, disks: [emptyDisk('a1')] }, order);
+  volumes.make('orders', 'data', names.slice(0, copies));
+  rack.machines.off(rack.machine('node-1'));
+  return rack;
+}
