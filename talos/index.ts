@@ -61,6 +61,7 @@ export { describePull } from './reading/describe-pull.ts';
 export { openReading, type TalosReading } from './reading/open-reading.ts';
 export { type BootEntries, fallbackKey, isOtherNext, readBootEntries } from './reading/read-boot-entries.ts';
 export { readEtcdPartition } from './reading/read-etcd-partition.ts';
+export { readMacs } from './reading/read-machine.ts';
 export { type MachineStage, readStage } from './reading/read-stage.ts';
 export { readVitals, type StaticPod, type Vitals } from './reading/read-vitals.ts';
 export { renderWork, WorkLog } from './reading/work-log.ts';

@@ -12,6 +12,7 @@ import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.
 import { operate } from '../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../rack/run/run-outcome.ts';
+import { withPredecessorGates } from '../returned/predecessor-gate.ts';
 import { joiningRack } from './joining-rack.ts';
 import { etcdReadyPlan, nodeAddPlan } from './node-add-plan.ts';
 
@@ -53,7 +54,7 @@ export async function proposeNodeAdd(
   const proposal = await proposeInstall(rack, {
     ...wish,
     overrides: parseOverrides({ overrides: wish.overrides, rackFile: rack.options.rackFile }),
-    planOf: (site) => nodeAddPlan(site, added),
+    planOf: (site) => withPredecessorGates(rack, nodeAddPlan(site, added)),
     // One that runs already may be away; whether etcd can do without it is asked below.
     concerns: (machine) => names.includes(machine),
     done: added.length === 0 ? 'nothing to add' : `${names.join(', ')} joined the cluster`,

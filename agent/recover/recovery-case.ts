@@ -3,6 +3,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import type { AddWish } from '../node-add/run-node-add.ts';
 import type { RebootWish } from '../reboot/run-reboot.ts';
+import type { Returned } from '../returned/find-returned.ts';
 import type { ClusterFacts } from '../status/cluster-facts.ts';
 import type { BadAccess } from './looking/look-at-access.ts';
 import type { VipFacts } from './looking/look-at-vip.ts';
@@ -15,6 +16,7 @@ export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernet
   /** Machines whose install was begun, and not seen to end. */
   readonly installing?: readonly string[];
   readonly badAccess?: readonly BadAccess[];
+  readonly returned?: readonly Returned[];
   readonly vip?: VipFacts;
   /** By control plane: for how long its etcd has waited for its disk of late. */
   readonly slowSyncs?: ReadonlyMap<string, readonly string[]>;

@@ -146,6 +146,11 @@ describe('findCases', () => {
     expect(() => kinds({}, 'dead')).toThrow('no such case');
   });
 
+  it('takes no member out for what a removed machine answers in its place', () => {
+    const facts = { ...well, machines: machines({}, {}, { etcd: silent }), returned: [removed] };
+    expect(findCases(facts, 'etcd-member-stuck')[0]?.row.kind).toBe('removed-returned');
+  });
+
   it('has each of its cases in the table of its page, in their order, with a runbook', async () => {
     const rows = (await readFile('docs/recovery.md', 'utf8')).matchAll(/^\| `([a-z-]+)` .*\(runbooks\//gm);
     expect([...rows].map(([, kind]) => kind)).toEqual(recoveryKinds);

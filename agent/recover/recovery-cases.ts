@@ -12,6 +12,7 @@ import { etcdCutOff, etcdMemberStuck } from './cases/etcd/etcd-member-stuck.ts';
 import { etcdSlow } from './cases/etcd/etcd-slow.ts';
 import { quorumLost, restoreUnfinished } from './cases/etcd/quorum-lost.ts';
 import { keysRefused } from './cases/keys-refused.ts';
+import { removedReturned } from './cases/removed-returned.ts';
 import { vipDoubled, vipLost } from './cases/shared-address.ts';
 import { machineBack, workerDead } from './cases/worker-dead.ts';
 import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-case.ts';
@@ -19,6 +20,7 @@ import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-ca
 /** Every case that is known, the worst first: only what comes first is mended by one run. */
 const recoveryCases: readonly RecoveryCase[] = [
   rackSilent,
+  removedReturned,
   // Who is alive and only kept from working is brought back before anything is given up.
   keysRefused('controlplane'),
   accessEnded,
@@ -61,8 +63,10 @@ export function findCases(
   kind?: string,
 ): readonly { readonly row: RecoveryCase; readonly finding: RecoveryFinding }[] {
   if (kind !== undefined && !recoveryKinds.includes(kind)) throw noSuchCase({ kind });
+  const isInTheWay = (row: RecoveryCase) =>
+    row === removedReturned || (kind === quorumLost.kind && row.isMisleading === true);
   return recoveryCases
-    .filter((row) => kind === undefined || row.kind === kind || (kind === quorumLost.kind && row.isMisleading === true))
+    .filter((row) => kind === undefined || row.kind === kind || isInTheWay(row))
     .flatMap((row) => {
       const finding = row.find(facts);
       return finding === undefined ? [] : [{ row, finding }];

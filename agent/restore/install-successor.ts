@@ -16,6 +16,7 @@ import { proveSilent } from '../remove-dead/prove-silent.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
 import { isOtherMachine } from '../replace/judge-slot.ts';
 import { isRemoved, slotOf } from '../replace/slot-of.ts';
+import { withPredecessorGates } from '../returned/predecessor-gate.ts';
 import type { Lives } from './sort-by-life.ts';
 import { findSource } from './source/find-source.ts';
 
@@ -62,7 +63,7 @@ export async function installSuccessor(
   const proposal = await proposeInstall(joiningRack(rack), {
     ...machinesOnly(wish, options.rackFile.spec.name),
     overrides: parseOverrides({ overrides: wish.overrides, rackFile: options.rackFile }),
-    planOf: ({ machine }) => [{ ...installMachine(machine(name)), after: [] }],
+    planOf: ({ machine }) => withPredecessorGates(rack, [{ ...installMachine(machine(name)), after: [] }]),
     concerns: (machine) => machine === name,
     done: `${name} is installed`,
   });

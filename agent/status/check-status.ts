@@ -10,7 +10,7 @@ import { authorityWords, trustingBoth } from '../../rack/memory/ca-rotation.ts';
 import type { ClusterSecrets } from '../../rack/memory/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/secrets-faults.ts';
 import { createAdminKubeconfig } from '../../talos/index.ts';
-import type { ClusterFacts } from './cluster-facts.ts';
+import { type ClusterFacts, told } from './cluster-facts.ts';
 import { judgeCluster } from './judge-cluster.ts';
 import { nextCommands, type TypedFiles } from './next-commands.ts';
 import { readBackupFacts } from './read-backup-facts.ts';
@@ -55,10 +55,10 @@ export async function checkStatus(
   );
   // The file beside the rack file may be gone, or out of date: the keys are enough.
   const cluster = clusterAccess({ spec, secrets, accessFiles, files: { readText: async () => kubeconfig } });
-  const [answers, keys, memory, backups, workingPid] = await Promise.all([
-    readClusterFacts({ spec, cluster }, ports.clock),
+  const memory = await recallFacts(journalPath, spec, ports);
+  const [answers, keys, backups, workingPid] = await Promise.all([
+    readClusterFacts({ spec, cluster, removed: told(memory)?.removed }, ports.clock),
     readCertificates({ secrets, accessFiles, warnDays }, ports),
-    recallFacts(journalPath, spec, ports),
     readBackupFacts({ spec, stateDirectory: dirname(journalPath) }, ports),
     writerOf(),
   ]);

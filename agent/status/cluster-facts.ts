@@ -47,6 +47,8 @@ export interface Silence {
 export interface MachineFacts extends Pick<MachineSpec, 'name' | 'role' | 'address'> {
   /** In the stage `maintenance` it waits for a config, and has no version to compare. */
   readonly talos: MachineStage | Silence;
+  /** Of whoever answers there with our keys; asked only where a removed machine may. */
+  readonly macs?: readonly string[];
   /** What the member of etcd on this control plane says; workers have none. */
   readonly etcd?: EtcdVoice | Silence;
 }
@@ -71,6 +73,8 @@ export interface NodeFacts {
   /** Why no pods can run on it, in words; absent when it is Ready. */
   readonly problem?: string;
   readonly isCordoned: boolean;
+  /** Of the board whose kubelet has reported last under this name. */
+  readonly uuid?: string | undefined;
   /** Somebody has said that its machine is off: its pods and volumes have moved. */
   readonly isOutOfService?: boolean;
 }

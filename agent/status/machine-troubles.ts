@@ -19,6 +19,20 @@ export const machineTroubles: readonly TroubleKind[] = [
         : [],
   },
   {
+    kind: 'removed-returned',
+    part: 'machines',
+    severity: 'critical',
+    find: ({ machines, memory }, { rackwright }) =>
+      machines.flatMap(({ address, macs = [] }) =>
+        (told(memory)?.removed ?? [])
+          .filter((one) => one.macs.some((mac) => macs.includes(mac)))
+          .map(({ name }) => ({
+            says: `The ${name} that was removed (${macs.join(' ')}) runs from its old disk at ${address}.`,
+            next: rackwright('recover'),
+          })),
+      ),
+  },
+  {
     kind: 'machine-silent',
     part: 'machines',
     severity: 'warning',

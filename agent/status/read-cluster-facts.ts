@@ -1,4 +1,5 @@
 import {
+  digText,
   type FluxProgress,
   fluxObjects,
   fluxProgress,
@@ -14,7 +15,7 @@ import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
-import { type MachineStage, probeTalosMode, readStage, type TalosClient } from '../../talos/index.ts';
+import { type MachineStage, probeTalosMode, readMacs, readStage, type TalosClient } from '../../talos/index.ts';
 import { storageReport } from '../storage/storage-report.ts';
 import {
   type ClusterFacts,
@@ -23,14 +24,21 @@ import {
   type KubernetesFacts,
   type MachineFacts,
   type Silence,
+  told,
 } from './cluster-facts.ts';
+
+interface Asked {
+  readonly spec: RackSpec;
+  readonly cluster: Pick<ClusterAccess, 'talos' | 'kube'>;
+  readonly removed?: readonly { readonly name: string }[] | undefined;
+}
 
 /** For all answers together, so that the whole command takes less than 5 s. */
 const patience: Millis = seconds(2.5);
 
 /** What machines and Kubernetes say within 2.5 s. Who does not answer in that time is silent, and holds up nobody. */
 export async function readClusterFacts(
-  { spec, cluster }: { readonly spec: RackSpec; readonly cluster: Pick<ClusterAccess, 'talos' | 'kube'> },
+  { spec, cluster, removed = [] }: Asked,
   clock: Pick<Clock, 'sleep'>,
 ): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage'>> {
   const late = new AbortController();
@@ -45,7 +53,7 @@ export async function readClusterFacts(
     Promise.race([ask(late.signal).catch((thrown: unknown) => silenceOf(thrown, late.signal)), timeIsUp]);
   try {
     const [machines, kubernetes, volumes] = await Promise.all([
-      Promise.all(spec.machines.map((entry) => readOne(entry, cluster, hear))),
+      Promise.all(spec.machines.map((entry) => readOne(entry, { spec, cluster, removed }, hear))),
       hear((signal) => cluster.kube((client) => readKubernetes(client, spec, signal))),
       hear(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),
     ]);
@@ -70,13 +78,20 @@ function silenceOf(thrown: unknown, { aborted }: AbortSignal): Silence {
     : { silence: fault.message, isExplained: true, ...(ofKeys.has(fault.code) && { isOfKeys: true }) };
 }
 
-async function readOne(entry: MachineSpec, { talos }: Pick<ClusterAccess, 'talos'>, hear: Hear): Promise<MachineFacts> {
+async function readOne(
+  entry: MachineSpec,
+  { cluster: { talos }, removed = [] }: Asked,
+  hear: Hear,
+): Promise<MachineFacts> {
   const { name, role, address } = entry;
-  const [stage, etcd] = await Promise.all([
+  const [stage, etcd, cards] = await Promise.all([
     hear((signal) => talos(entry, (client) => readStageOf(entry, client, signal))),
     role === 'controlplane' ? readEtcd(entry, talos, hear) : undefined,
+    removed.some((one) => one.name === name)
+      ? hear((signal) => talos(entry, async (client) => ({ macs: await readMacs(client, { signal }) })))
+      : undefined,
   ]);
-  return { name, role, address, talos: stage, ...(etcd === undefined ? {} : { etcd }) };
+  return { name, role, address, talos: stage, ...told(cards), ...(etcd === undefined ? {} : { etcd }) };
 }
 
 /** A machine without a config shows a certificate of its own, as one of another cluster does. */
@@ -114,6 +129,7 @@ async function readKubernetes(client: KubeClient, spec: RackSpec, signal: AbortS
       const problem = is.kind === 'ready' ? {} : { problem: is.reason };
       return {
         name: node.metadata.name,
+        uuid: digText(node, 'status', 'nodeInfo', 'systemUUID'),
         isCordoned: isCordoned(node),
         isOutOfService: isOutOfService(node),
         ...problem,

@@ -126,6 +126,15 @@ async function readAll<Spec extends z.ZodType>(
 
 const noMac = parseMac('00:00:00:00:00:00');
 
+/** Which machine is at the other end of this very connection: the addresses of its network cards. */
+export async function readMacs(
+  client: Pick<TalosClient, 'cosiList'>,
+  options: CallOptions,
+): Promise<readonly string[]> {
+  const links = (await listPresent(client, kinds.linkStatuses, options)) ?? [];
+  return links.flatMap((link) => linkOf(link, links)).flatMap(({ mac, isPhysical }) => (isPhysical ? [mac] : []));
+}
+
 type LinkResource = TypedResource<z.output<typeof kinds.linkStatuses.spec>>;
 
 /** Talos' own rule for a physical link: Ethernet, and of no software kind. A bond shows its own MAC in `hardwareAddr`. */

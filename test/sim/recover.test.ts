@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { minutes } from '../../core/values/millis.ts';
 import { expectExit, faultsOf } from './expect-exit.ts';
+import { followRunbook } from './follow-runbook.ts';
 import type { SiteRun } from './start-site.ts';
 import { membersAt, visitCluster } from './visit-cluster.ts';
 import { wipesOf } from './visit-site.ts';
@@ -32,6 +34,15 @@ describe('rackwright recover', () => {
       const missing = await site.run(['recover', ...yes]);
       expectExit(missing, 3, 'agent/no-successor');
       expect(found(missing)).toEqual(['control-plane-missing cp-2']);
+
+      site.rack.machine('cp-2').powerOn();
+      await site.clock.sleep(minutes(4));
+      expect((await site.run(['status'], { isPlain: true })).out).toContain('runs from its old disk');
+      const reader = { types: ['cp-2'] };
+      expect(await followRunbook(site, 'removed-machine-returned', reader)).toContain('removed-returned');
+      await site.clock.sleep(minutes(1));
+      expect(site.rack.machine('cp-2').isOn).toBe(false);
+
       await putSpareInto('cp-2');
       const replaced = await site.run(['node', 'replace', 'cp-2', ...yes]);
       expectExit(replaced, 0);

@@ -6,6 +6,7 @@ import { readSlowSyncs } from '../../mend-member/read-slow-syncs.ts';
 import { isRebooting } from '../../reboot/run-reboot.ts';
 import { isOtherMachine } from '../../replace/judge-slot.ts';
 import { isRemoved, slotOf } from '../../replace/slot-of.ts';
+import { findReturned } from '../../returned/find-returned.ts';
 import { isSilent, type MachineFacts, told } from '../../status/cluster-facts.ts';
 import { readClusterFacts } from '../../status/read-cluster-facts.ts';
 import { recallFacts } from '../../status/recall-facts.ts';
@@ -39,6 +40,7 @@ export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
     restore: memory.restore.stage(),
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
     installing: names.filter((name) => memory.installOf(name).isUncertain),
+    returned: await findReturned(rack, told(answers.kubernetes)?.nodes ?? []),
     badAccess: await lookAtAccess(rack),
     slowSyncs: new Map(slow),
   };

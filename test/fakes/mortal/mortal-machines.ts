@@ -72,6 +72,7 @@ export class MortalMachines {
     };
     return {
       ...{ ...inMaintenance, address, bootMark: `${mac} ${boots}`, disks: [disk], leftovers: [] },
+      uuid: `4c4c4544-0042-3510-8052-${mac.replaceAll(':', '')}`,
       links: [{ name: 'eth0', mac, isUp: true, isPhysical: true }],
       ...(config && { mode: 'configured', stage: 'running', systemDisk: 'sda' }),
     };
@@ -103,6 +104,10 @@ export class MortalMachines {
         machine.member = undefined;
       },
       listFiles: () => (machine.member === undefined ? [] : [{ relativePath: 'member' }]),
+      cosiList: async () => [
+        { id: 'eth0', spec: { type: 'ether', kind: '', altNames: [], hardwareAddr: machine.mac } },
+      ],
+      shutdown: async () => this.off(machine),
       reset: async () => {
         this.off(machine);
         Object.assign(machine, { config: undefined, member: undefined, wipes: machine.wipes + 1 });

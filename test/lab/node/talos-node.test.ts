@@ -73,13 +73,16 @@ describe('the Talos of a simulated machine', () => {
     held.resolve(undefined);
   });
 
-  it('lets a reboot take over a boot that waits for its bootstrap, and not a shutdown', async () => {
+  it('lets a shutdown take over a boot that waits for its bootstrap', async () => {
+    const lone = await start({ isInstalled: true });
+    const { action } = lone.node;
+    await connect(lone, true).shutdown();
+    expect(await action).toMatchObject({ sequence: 'shutdown' });
+  });
+
+  it('lets a reboot take over a boot that waits for its bootstrap', async () => {
     const lone = await start({ isInstalled: true });
     const client = connect(lone, true);
-    const actor = await client.shutdown();
-    expect(await until(client, ({ type }) => type === 'sequence', actor)).toMatchObject([
-      { error: { code: 'LOCKED' } },
-    ]);
     const next = lone.nextBoot();
     await client.reboot();
     expect((await next).stage).toBe('booting');

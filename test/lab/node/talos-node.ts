@@ -125,11 +125,11 @@ export class TalosNode implements NodeView {
   }
 
   /**
-   * Takes the action on. When another one holds the node only an event says that this one will not run; a reboot, reset
-   * or upgrade takes over from a boot that is not complete.
+   * Takes the action on. When another one holds the node only an event says that this one will not run; each takes over from
+   * a boot that is not complete, a shutdown because its call asks for that (`WithTakeover` in v1alpha1_server.go of Talos v1.14.1).
    */
   act(action: PowerAction): void {
-    if (!this.#isHeld && (this.stage !== 'booting' || action.sequence !== 'shutdown')) {
+    if (!this.#isHeld) {
       this.#isHeld = true;
       this.#action.resolve(action);
       return;
