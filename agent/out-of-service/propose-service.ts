@@ -48,7 +48,7 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
     },
     assumed: 'flags',
     plan: planNow,
-    done: `pods and volumes of ${name} may run elsewhere; when it is back, or is to be replaced, run rackwright recover again`,
+    done: `pods and volumes of ${name} may run elsewhere; when it is back, or stays away for long, run rackwright recover again`,
   } satisfies Proposal<'flags' | 'prompt'>;
 }
 

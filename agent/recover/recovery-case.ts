@@ -17,6 +17,8 @@ export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernet
   readonly installing?: readonly string[];
   readonly badAccess?: readonly BadAccess[];
   readonly returned?: readonly Returned[];
+  /** By machine that is out of service: the volumes that have too few copies without it. */
+  readonly shortages?: ReadonlyMap<string, readonly string[]>;
   readonly vip?: VipFacts;
   /** By control plane: for how long its etcd has waited for its disk of late. */
   readonly slowSyncs?: ReadonlyMap<string, readonly string[]>;

@@ -14,7 +14,7 @@ import { quorumLost, restoreUnfinished } from './cases/etcd/quorum-lost.ts';
 import { keysRefused } from './cases/keys-refused.ts';
 import { removedReturned } from './cases/removed-returned.ts';
 import { vipDoubled, vipLost } from './cases/shared-address.ts';
-import { machineBack, workerDead } from './cases/worker-dead.ts';
+import { machineBack, workerAway, workerDead } from './cases/worker-dead.ts';
 import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-case.ts';
 
 /** Every case that is known, the worst first: only what comes first is mended by one run. */
@@ -44,6 +44,7 @@ const recoveryCases: readonly RecoveryCase[] = [
   clockWrong('worker'),
   configLost('worker'),
   halfInstalled,
+  workerAway,
   etcdSlow,
 ];
 

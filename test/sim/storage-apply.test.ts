@@ -140,6 +140,8 @@ it.concurrent('node remove moves copies off first and once, refuses where they h
       expectExit(refused, 3, 'agent/copies-left');
       expect(refused.events.some(({ type }) => type === 'step.started')).toBe(false);
       await site.rack.machine('node-2').powerOff();
+      expectExit(await site.run(['recover', '--case', 'worker-dead', '--yes', '--confirm', 'node-2']), 0);
+      expectExit(await site.run(['recover', '--case', 'worker-away', '--yes']), 3, 'agent/storage-not-mended');
       expectExit(await site.run(remove('node-2')), 3, 'agent/copies-needed');
       expect(await holders()).toEqual(['orders node-2', 'orders node-3']);
     },

@@ -1,8 +1,10 @@
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
+import { copyElsewhere } from '../../out-of-service/copy-elsewhere.ts';
 import { proposeInService, proposeOutOfService } from '../../out-of-service/propose-service.ts';
 import { isSilent, told } from '../../status/cluster-facts.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
+import { ailment } from './ailment.ts';
 
 /**
  * A worker answers neither us nor Kubernetes. By its cause and not by a timer: one whose kubelet reports has lost our network alone, and
@@ -42,3 +44,15 @@ export const machineBack: RecoveryCase = {
   recover: async (rack, { machine = '' }, wish) =>
     runProposal(rack, await proposeInService(rack, ensureMachine(rack.options.rackFile.spec, machine), wish)),
 };
+
+/** Whether a machine is back soon only its operator knows: he says no to this plan then. */
+export const workerAway: RecoveryCase = ailment({
+  kind: 'worker-away',
+  seenBy({ name }, { shortages }) {
+    const volumes = shortages?.get(name) ?? [];
+    return volumes.length === 0 ? undefined : `${volumes.length} without all copies: ${volumes.slice(0, 5).join(', ')}`;
+  },
+  says: 'is out of service, and volumes lack its copies: unless it is back soon, they need others',
+  recover: (rack, { machine = '' }, wish) =>
+    copyElsewhere(rack, ensureMachine(rack.options.rackFile.spec, machine), wish),
+});

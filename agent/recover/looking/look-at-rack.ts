@@ -12,6 +12,7 @@ import { readClusterFacts } from '../../status/read-cluster-facts.ts';
 import { recallFacts } from '../../status/recall-facts.ts';
 import type { RecoveryFacts } from '../recovery-case.ts';
 import { lookAtAccess } from './look-at-access.ts';
+import { lookAtShortages } from './look-at-shortages.ts';
 import { lookAtVip } from './look-at-vip.ts';
 
 /** What `status` knows, and what takes longer to ask than that may. */
@@ -41,6 +42,7 @@ export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
     installing: names.filter((name) => memory.installOf(name).isUncertain),
     returned: await findReturned(rack, told(answers.kubernetes)?.nodes ?? []),
+    shortages: await lookAtShortages(rack, answers),
     badAccess: await lookAtAccess(rack),
     slowSyncs: new Map(slow),
   };

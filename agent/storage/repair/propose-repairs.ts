@@ -92,7 +92,8 @@ function linkSteps(volume: Volume, ends: Ends, site: RepairSite): Plan {
     .map(([node]) => moveResync(volume, site, node));
 }
 
-function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairSite): Step {
+/** A node has a copy with a disk; whether that is filled is for `awaitWhole`. */
+export function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairSite): Step {
   // A disk that fails again is not tried over and over.
   let wasTried = false;
   return {

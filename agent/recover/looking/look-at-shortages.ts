@@ -1,0 +1,25 @@
+import { faultFrom } from '../../../core/fault.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { readShortages } from '../../out-of-service/copy-elsewhere.ts';
+import { type ClusterFacts, told } from '../../status/cluster-facts.ts';
+
+/** The volumes that lack copies, by machine that is out of service. A LINSTOR that is silent holds up no other case. */
+export async function lookAtShortages(
+  rack: OpenRack,
+  { kubernetes, storage }: Pick<ClusterFacts, 'kubernetes' | 'storage'>,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const shortages = new Map<string, readonly string[]>();
+  for (const { name, isOutOfService, problem } of told(kubernetes)?.nodes ?? []) {
+    if (storage === undefined || isOutOfService !== true || problem === undefined) continue;
+    const found = await readShortages(rack, name).catch((thrown: unknown) => {
+      const reason = `Nobody says what volumes lack without ${name}: ${faultFrom(thrown).message}.`;
+      rack.options.emit({ type: 'plan.doubted', reason });
+      return [];
+    });
+    shortages.set(
+      name,
+      found.map(({ resource }) => resource),
+    );
+  }
+  return shortages;
+}
