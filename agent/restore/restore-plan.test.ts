@@ -29,7 +29,7 @@ describe('restorePlan', () => {
         },
       ],
       gates: [],
-      compared: { id: '', title: '', check: fail },
+      compared: [],
       empty: { find: fail, dataOf: fail, wipe: fail },
       restore: { askEtcd: fail, begin: fail },
       etcdCluster: fail,

@@ -27,7 +27,7 @@ export interface RestoreSite {
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
   /** Before LINSTOR and Flux may act on what the backup knows. */
-  readonly compared: Gate;
+  readonly compared: readonly Gate[];
 }
 
 /**
@@ -52,6 +52,6 @@ export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, 
     joinMember(name, { after: [begun.id], ask: (signal) => etcdCluster(living, signal) }),
   );
   const api = checkApi({ kube, after: [begun.id, ...joined.map(({ id }) => id)] });
-  const released = { ...releaseControllers(kube, [held.id, api.id]), gates: [compared] };
+  const released = { ...releaseControllers(kube, [held.id, api.id]), gates: compared };
   return [...silent, ...off, ...noted, ...emptied, last, begun, held, ...joined, api, released];
 }

@@ -10,6 +10,7 @@ import { readBackup } from '../backup/read-backup.ts';
 import { wipeEtcd } from '../mend-member/wipe-etcd.ts';
 import type { Fence } from '../remove-dead/fence.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
+import { fluxGate } from './controllers/flux-gate.ts';
 import { volumesGate } from './controllers/volumes-gate.ts';
 import type { EtcdData } from './empty-etcd.ts';
 import type { RestoreSite } from './restore-plan.ts';
@@ -40,9 +41,12 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
       return { silence: { ...silence, name: entry.name }, fence, removed };
     }),
     gates: [backupGate(rack, backup, identities), leaderlessGate(rack, [...living, ...dead.map(({ entry }) => entry)])],
-    compared: volumesGate(cluster, () =>
-      options.rackFile.spec.machines.filter(({ name }) => rack.memory.installOf(name).isConfirmed),
-    ),
+    compared: [
+      volumesGate(cluster, () =>
+        options.rackFile.spec.machines.filter(({ name }) => rack.memory.installOf(name).isConfirmed),
+      ),
+      fluxGate(options.rackFile.spec, kube),
+    ],
     empty: {
       find: machineFinder({ ...options.rackFile, ...watch }),
       dataOf: (entry, signal) =>

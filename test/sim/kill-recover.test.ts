@@ -165,7 +165,14 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       expect(found).toEqual(['quorum-lost', 'restore-unfinished']);
       expect(await fluxPods()).toEqual([0]);
       expect((await site.run(['status'], { isPlain: true })).out).toContain('A restore of etcd is not finished');
-      expectExit(await site.run(['recover', '--yes', '--override', 'volumes-compared=its data are saved']), 0);
+      const goOn = ['recover', '--yes', '--override', 'volumes-compared=its data are saved'];
+      const { text } = await site.file('rack.yaml');
+      const moved = parseDocument(text);
+      moved.setIn(['flux', 'source', 'path'], './moved');
+      await site.changeFile(() => moved.toString());
+      expectExit(await site.run(goOn), 3, 'agent/flux-differs');
+      await site.changeFile(() => text);
+      expectExit(await site.run(goOn), 0);
       expect(await fluxPods()).toEqual([1]);
       expect([membersAt(site), departed(site), site.rack.statistics().bootstraps]).toEqual([
         ['cp-1', 'cp-3'],
