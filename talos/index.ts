@@ -4,6 +4,7 @@ export { type ChangeEffect, effectOf } from './change/change-effect.ts';
 export { type RotatedAuthority, type Trust, trustIn, withTrust } from './change/config-trust.ts';
 export { digestConfig, placeOf } from './change/digest-config.ts';
 export { imagesIn, type PartImages, versionOfImage, withImages } from './change/part-images.ts';
+export { sharedAddressesIn } from './change/shared-addresses-in.ts';
 export { type KubernetesChange, type WantedConfig, wantConfig } from './change/want-config.ts';
 export { withTimeServers } from './change/with-time-servers.ts';
 export { LineSplitter } from './client/line-splitter.ts';

@@ -1,6 +1,7 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Gate } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import { askEtcdWithout } from '../../rack/access/etcd-cluster.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { SwitchOff } from '../../rack/power/switch-off.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
@@ -39,7 +40,10 @@ export function memberGates(
   const { spec } = options.rackFile;
   const { kube } = cluster;
   const controlPlanes = spec.machines.filter((one) => one.role === 'controlplane');
-  const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
+  const askEtcd = (signal: AbortSignal) =>
+    observation === undefined
+      ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
+      : cluster.etcdCluster(controlPlanes, signal);
   const gates: Gate<{ observation: TalosObservation }>[] = [];
   // Of one that is silent nobody can read the disks; that is what its name is typed for.
   if (isKubeThere && observation !== undefined)

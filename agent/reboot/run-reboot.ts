@@ -3,6 +3,7 @@ import { inSequence } from '../../core/plan/in-sequence.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { findEtcdData } from '../../rack/access/ask-etcd.ts';
+import { askEtcdWithout } from '../../rack/access/etcd-cluster.ts';
 import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import { forgetSteps } from '../../rack/memory/forget-steps.ts';
@@ -21,6 +22,7 @@ import { uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../upgrade/machine/empty-machine.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
 import { besideVip } from './beside-vip.ts';
+import { isCutOff } from './is-cut-off.ts';
 import { noMemberGate } from './no-member-gate.ts';
 import { rebootMachine, rebootStepId } from './reboot-machine.ts';
 
@@ -58,7 +60,14 @@ export function rebootPlan(
     offlineBecause,
     outageBecause: undefined,
   };
-  const gates = [...goingDownGates(entry, site), ...(isEmptying ? [noMemberGate(name, askEtcd)] : [])];
+  const askRest = async (signal: AbortSignal) =>
+    (await isCutOff(cluster, entry, signal))
+      ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
+      : askEtcd(signal);
+  const gates = [
+    ...goingDownGates(entry, { ...site, askEtcd: askRest }),
+    ...(isEmptying ? [noMemberGate(name, askEtcd)] : []),
+  ];
   return inSequence([
     claim.step,
     backUpFirst({ ...backup, after: [] }),

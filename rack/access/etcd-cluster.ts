@@ -45,6 +45,17 @@ export async function askEtcdCluster(
   return describe([...views, ...(await askAll(others, talos, signal))], known);
 }
 
+/** The same without asking one that is known to be unwell: it counts as not healthy, and that is no further problem. */
+export async function askEtcdWithout(
+  name: string,
+  controlPlanes: readonly MachineSpec[],
+  talos: AskTalos,
+  signal: AbortSignal,
+): Promise<EtcdCluster> {
+  const others = controlPlanes.filter((entry) => entry.name !== name);
+  return describe(await askAll(others, talos, signal), controlPlanes);
+}
+
 type Member = Awaited<ReturnType<EtcdClient['etcdMembers']>>[number];
 interface View {
   readonly entry: MachineSpec;

@@ -86,6 +86,25 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       await expectWhole(site);
     }));
 
+  it.concurrent('a member that is cut off, a shared address that nobody shows, a certificate that has ended', () =>
+    visitCluster(93, three, async (site) => {
+      const before = idsAt(site);
+      site.rack.machine('cp-2').ail('etcd-cut-off');
+      expect(await followRunbook(site, 'etcd-member-unwell')).toContain('etcd-cut-off');
+      expect([departed(site), idsAt(site)]).toEqual([['cp-2'], before]);
+
+      for (const name of names) site.rack.machine(name).ail('hides-vip');
+      expectExit(await site.run(['recover', '--case', 'vip-lost', '--yes']), 0);
+      expect(departed(site)[1]).toBe('cp-1');
+      await expectWhole(site);
+
+      site.rack.machine('cp-3').ail('certificate-ended');
+      await site.clock.sleep(minutes(1));
+      const refused = await site.run(['recover', '--yes', '--confirm', 'cp-3']);
+      expectExit(refused, 3, 'agent/recovered-by-hand');
+      expect(refused.events).toContainEqual(expect.objectContaining({ kind: 'keys-refused', machine: 'cp-3' }));
+    }));
+
   it.concurrent('keys that are lost, a clock, a worker that dies and comes back', () =>
     visitCluster(75, { controlPlanes: 1, workers: 1 }, async (site) => {
       await rm(`${site.folder}/demo.kubeconfig`);

@@ -13,6 +13,6 @@ export const keysRefused = (role: MachineFacts['role']): RecoveryCase =>
     says: 'answers, and its certificate and ours do not fit',
     recover: tell(
       ({ machine = '' }) =>
-        `Compare the clocks of ${machine} and of this computer. rackwright certs tells what has ended. After a rotation at another computer, fetch the sealed keys from there.`,
+        `Compare the clocks of ${machine} and of this computer. rackwright certs tells what has ended. After a rotation at another computer, fetch the sealed keys from there. If its clock is right by now and rackwright storage status is well: rackwright power cycle ${machine}.`,
     ),
   });

@@ -8,6 +8,7 @@ import type { RebootWish } from '../../reboot/run-reboot.ts';
 import { runReboot } from '../../reboot/run-reboot.ts';
 import { isKubernetesThere } from '../../reset/without-kubernetes.ts';
 import { lookAtVip, type VipFacts } from '../looking/look-at-vip.ts';
+import { vipCandidates } from '../looking/vip-candidates.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { byHand } from './by-hand.ts';
 
@@ -37,7 +38,8 @@ async function moveVip(rack: OpenRack, wish: RebootWish): Promise<RunOutcome> {
   emit({ type: 'plan.doubted', reason: 'The shared address is given 90 s to move by itself.' });
   let vip = await settledVip(rack);
   if (!isWell(vip)) await ensureNoStranger(rack);
-  for (const name of vip.holders) {
+  const suspects = vip.holders.length > 0 || isWell(vip) ? vip.holders : await vipCandidates(rack);
+  for (const name of suspects) {
     if (isWell(vip) || pause.aborted) break;
     const outcome = await runReboot(rack, name, wish);
     if (outcome.kind !== 'done') return outcome;
@@ -70,6 +72,10 @@ async function ensureNoStranger(rack: OpenRack): Promise<void> {
     rack.memory.installOf(name).macs.flatMap((mac) => parseMac(mac) ?? []),
   );
   const answer = await findAddressHolder(vip, { ...rack.ports, interfaceName, expected }, rack.options.pause);
+  if (answer.kind === 'unasked')
+    rack.options.emit({ type: 'plan.doubted', reason: `Whether a stranger has ${vip} is not known: ${answer.why}.` });
+  if (answer.kind === 'ourselves')
+    throw byHand({ says: `This computer has the shared address ${vip}`, remedy: `Give ${interfaceName} another one.` });
   if (answer.kind === 'somebody' && !expected.includes(answer.mac))
     throw byHand({
       says: `${answer.mac} answers for the shared address ${vip}, and is no control plane`,

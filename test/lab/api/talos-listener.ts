@@ -114,7 +114,9 @@ function addServices(server: Server, node: TalosNode): void {
 export async function listenConfigured(node: TalosNode, config: NodeConfig): Promise<TalosListener | undefined> {
   const { fabric, clock, time } = node.host;
   const names = [node.hostname, node.address, '127.0.0.1', ...config.certSans];
-  const newIdentity = () => fabric.serverCertificate(node.config ?? config, names, clock);
+  const longAgo = { ...clock, now: () => new Date(clock.now().getTime() - 48 * 3_600_000) };
+  const newIdentity = () =>
+    fabric.serverCertificate(node.config ?? config, names, node.hasEndedCertificate ? longAgo : clock);
   const trusted = () => (node.config ?? config).trusted.join('\n');
   const { epoch } = time;
   const identity = await newIdentity();

@@ -95,14 +95,15 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
 
     async etcdStatus(_, call) {
       const { cluster, member } = await own('etcd status', call);
+      const leader = node.isEtcdCutOff ? undefined : cluster.leader;
       const memberStatus = {
         ...startedMember,
-        leader: cluster.leader?.id ?? 0n,
+        leader: leader?.id ?? 0n,
         raftTerm: cluster.term,
         isLearner: member.isLearner,
         memberId: member.id,
         errors: [
-          ...(cluster.hasQuorum ? [] : ['etcdserver: no leader']),
+          ...(leader === undefined ? ['etcdserver: no leader'] : []),
           ...cluster.alarms.map(({ memberId, alarm }) => `memberID:${memberId} alarm:${alarm} `),
         ],
       };

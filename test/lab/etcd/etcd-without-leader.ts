@@ -32,13 +32,13 @@ const endings = {
 
 /** Returns when a member leads; else ends the call in the way and at the time in which it ends in life. */
 export async function requireLeader(
-  { host }: TalosNode,
+  { host, isEtcdCutOff }: TalosNode,
   cluster: EtcdCluster,
   call: keyof typeof endings,
   signal: AbortSignal,
   memberId = 0n,
 ): Promise<void> {
-  if (cluster.hasQuorum) return;
+  if (cluster.hasQuorum && !isEtcdCutOff) return;
   const { after, says = '' }: Ending = endings[call];
   await (after === 'never' ? aborted(signal) : host.clock.sleep(after, signal));
   throw new Refusal(status.UNKNOWN, `${says.replace('ID', String(memberId))}etcdserver: no leader`);

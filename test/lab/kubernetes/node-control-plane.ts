@@ -69,7 +69,8 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
         const as = { names, version: tagOf(running['kube-apiserver']) };
         own ??= await plane.serve(serving, node.address, as);
         shared ??= await plane.takeVip(serving, as);
-        if (shared !== undefined && node.heldVip === undefined) node.change({ heldVip: serving.vip });
+        if (shared !== undefined && node.heldVip === undefined && !node.isDeafOnVip)
+          node.change({ heldVip: serving.vip });
         if (node.isDeafOnVip) await shared?.deafen();
       }
       const staticPods = all(!plane.isDown);

@@ -19,6 +19,19 @@ export const ailments = {
   'deaf-on-vip'(node) {
     node.isDeafOnVip = node.heldVip !== undefined;
   },
+  'hides-vip'(node) {
+    node.isDeafOnVip = node.heldVip !== undefined;
+    node.change({ heldVip: undefined });
+  },
+  'etcd-cut-off'(node) {
+    const member = etcdOf(node)?.members.get(node.etcdMemberId ?? 0n);
+    if (member !== undefined) member.isUp = false;
+    node.isEtcdCutOff = true;
+  },
+  'certificate-ended'(node) {
+    node.hasEndedCertificate = true;
+    void node.renewCertificate();
+  },
   'new-volume': (node) => void node.mappedDevices.push('linstor_data-pvc--new_00000'),
   'etcd-damaged'({ systemDisk }) {
     if (systemDisk?.install?.etcd !== undefined)

@@ -40,6 +40,8 @@ export class TalosNode implements NodeView {
   heldVip: string | undefined;
   /** Nothing from outside reaches it at the shared address, until the reboot. */
   isDeafOnVip = false;
+  isEtcdCutOff = false;
+  hasEndedCertificate = false;
   staticPods: NodeFacts['staticPods'] = {};
   /** New with each boot. */
   readonly bootId: string;

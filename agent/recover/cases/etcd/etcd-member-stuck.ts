@@ -5,9 +5,6 @@ import { stuckMemberPlan } from '../../../mend-member/stuck-member-plan.ts';
 import { told } from '../../../status/cluster-facts.ts';
 import { type EtcdSeat, etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
-import { ailment } from '../ailment.ts';
-import { tell } from '../by-hand.ts';
-import { quorumLost } from './quorum-lost.ts';
 
 function stuckOf(facts: RecoveryFacts) {
   const { members, hasLeader } = etcdMembership(facts);
@@ -45,17 +42,3 @@ export const etcdMemberStuck: RecoveryCase = {
     return runProposal(rack, { ...proposal, next: 'rackwright recover' });
   },
 };
-
-/** A member that is well and does not reach the others: taking it out would mend nothing. */
-export const etcdCutOff: RecoveryCase = ailment({
-  kind: 'etcd-cut-off',
-  seenBy: ({ etcd }, facts) =>
-    told(etcd)?.hasLeader === false && (etcdMembership(facts).hasLeader || quorumLost.find(facts) === undefined)
-      ? 'its etcd answers, and knows no leader'
-      : undefined,
-  says: 'does not reach the other members of etcd, or they are choosing a leader just now',
-  recover: tell(
-    ({ machine = '' }) =>
-      `Let ${machine} and the other control planes reach each other on TCP port 2380: it catches up by itself. talosctl logs etcd names whom it misses.`,
-  ),
-});

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { askGates } from '../../core/plan/gate.ts';
+import { MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
+import { memberGates } from './members.ts';
+
+it.each([
+  ['while all others are well', ['cp-2'], 'pass'],
+  ['only when no other is away', ['cp-2', 'cp-3'], 'wait'],
+])('a control plane that does not answer may lose its power %s', async (_when, silent, expected) => {
+  const rack = await MortalRack.start({ controlPlanes: 5 });
+  for (const name of silent) rack.machines.off(rack.machine(name));
+  const answers: string[] = [];
+  await rack.run(async (open, entry, { stop }) => {
+    const { gates = [] } = memberGates(open, { entry }, { isKubeThere: false });
+    answers.push((await askGates(gates, undefined as never, stop)).kind);
+    return undefined;
+  }, 'cp-2');
+  expect(answers).toEqual([expected]);
+});

@@ -1,0 +1,20 @@
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { sharedAddressesIn } from '../../../talos/index.ts';
+import { readConfig } from '../../diff/read-running.ts';
+import { memberSite } from '../../mend-member/member-site.ts';
+import { rebootStepId } from '../../reboot/reboot-machine.ts';
+
+/** Who may have won the shared address without showing it: those whose config has it, and last whom we have booted last. */
+export async function vipCandidates(rack: OpenRack): Promise<readonly string[]> {
+  const { rackFile, stop } = rack.options;
+  const names: string[] = [];
+  for (const entry of memberSite(rack).controlPlanes) {
+    const config = await rack.cluster.talos(entry, (client) => readConfig(client, { signal: stop }));
+    if (config !== undefined && sharedAddressesIn(config).includes(rackFile.spec.network.vip)) names.push(entry.name);
+  }
+  const bootedAt = (name: string) =>
+    rack.journal.entries.findLastIndex(
+      ({ record }) => record.type === 'step.confirmed' && record.step === rebootStepId(name),
+    );
+  return names.toSorted((one, other) => bootedAt(one) - bootedAt(other));
+}
