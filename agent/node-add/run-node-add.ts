@@ -3,6 +3,7 @@ import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { parseOverrides } from '../../installer/checks/override.ts';
+import type { InstallSite } from '../../installer/plan/install-plan.ts';
 import { openSite } from '../../installer/plan/install-site.ts';
 import { type InstallProposal, proposeInstall } from '../../installer/plan/propose-install.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
@@ -43,18 +44,29 @@ export function nodeAddSteps(rack: OpenRack): Plan {
   return nodeAddPlan(openSite(joiningRack(rack)), notInstalled(rack));
 }
 
-/** The machines of the rack file that are not installed yet, into the cluster. */
+/** The machines of the rack file that are not installed yet, into the cluster; with `only`, no other than that one. */
 export async function proposeNodeAdd(
   open: OpenRack,
   wish: AddWish,
+  only?: string,
 ): Promise<InstallProposal | { readonly early: RunOutcome }> {
   const rack = joiningRack(open);
-  const added = notInstalled(rack);
+  const added = notInstalled(rack).filter(({ name }) => name === (only ?? name));
+  // A control plane that stays out is no member to wait for.
+  const staysOut = new Set(
+    notInstalled(rack)
+      .filter((one) => !added.includes(one))
+      .map(({ name }) => name),
+  );
+  const narrow = (site: InstallSite): InstallSite => ({
+    ...site,
+    spec: { ...site.spec, machines: site.spec.machines.filter(({ name }) => !staysOut.has(name)) },
+  });
   const names = added.map(({ name }) => name);
   const proposal = await proposeInstall(rack, {
     ...wish,
     overrides: parseOverrides({ overrides: wish.overrides, rackFile: rack.options.rackFile }),
-    planOf: (site) => withPredecessorGates(rack, nodeAddPlan(site, added)),
+    planOf: (site) => withPredecessorGates(rack, nodeAddPlan(narrow(site), added)),
     // One that runs already may be away; whether etcd can do without it is asked below.
     concerns: (machine) => names.includes(machine),
     done: added.length === 0 ? 'nothing to add' : `${names.join(', ')} joined the cluster`,
@@ -64,7 +76,7 @@ export async function proposeNodeAdd(
     ...proposal,
     // A cluster that cannot take them refuses before anybody is asked.
     ensureReady: async () =>
-      (await proposal.ensureReady?.()) ?? outcomeOf(await rack.execute(etcdReadyPlan(openSite(rack), added))),
+      (await proposal.ensureReady?.()) ?? outcomeOf(await rack.execute(etcdReadyPlan(narrow(openSite(rack)), added))),
   };
 }
 

@@ -35,7 +35,7 @@ const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
 export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: ReplaceWish): Promise<RunOutcome> {
   const early = await vacateSlot(rack, entry, wish);
   if (early !== undefined) return early;
-  const addition = await proposeNodeAdd(rack, wish);
+  const addition = await proposeNodeAdd(rack, wish, entry.name);
   if ('early' in addition) return addition.early;
   const outcome = await runProposal(rack, addition);
   const isMember = outcome.kind === 'shown' && !rack.options.readOnly;

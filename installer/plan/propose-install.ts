@@ -30,7 +30,7 @@ export interface InstallWish {
   readonly discoveryTimeout: Millis;
   readonly approval: Approval;
   readonly planOf: (site: InstallSite) => Plan;
-  /** The machines to wait for; all of the rack file when left out. */
+  /** The machines to wait for and to write; all of the rack file when left out. */
   readonly concerns?: (machine: string) => boolean;
   /** What is true when all of it is done, in words. */
   readonly done: string;
@@ -61,7 +61,7 @@ export async function proposeInstall(
   const { rack } = found;
   const consoles = await readConsoles(open, rack);
   ensureNoneReturned(open, rack);
-  const wanted = disksToWrite(spec, rack, memory);
+  const wanted = new Map([...disksToWrite(spec, rack, memory)].filter(([name]) => concerns?.(name) ?? true));
   const names = [...wanted.keys()];
 
   const checks: CheckResult[] = [];

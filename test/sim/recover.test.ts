@@ -82,5 +82,8 @@ describe('rackwright node remove', () => {
       const after = await site.file('demo.talosconfig');
       expect(after.text).toContain('127.234.0.12');
       expect(after.text).not.toContain('127.234.0.13');
+      // It waits with an empty disk, and is still in the rack file.
+      expectExit(await site.run(['node', 'replace', 'cp-2', ...yes]), 0);
+      expect(membersAt(site)).toEqual(['cp-1', 'cp-2']);
     }));
 });

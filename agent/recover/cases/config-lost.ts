@@ -37,7 +37,8 @@ export const configLost = (role: MachineFacts['role']): RecoveryCase =>
     async recover(rack, { machine = '' }, wish) {
       const entry = ensureMachine(rack.options.rackFile.spec, machine);
       // A successor that waits at its address does not prove that the old one is off.
-      if (isOtherMachine(slotOf(rack, entry))) return replaceMachine(rack, entry, wish);
+      if (isOtherMachine(slotOf(rack, entry)))
+        return replaceMachine(rack, entry, machinesOnly(wish, rack.options.rackFile.spec.name));
       const { etcd, backup, claim } = resetSite(rack, entry, {
         isKubeThere: true,
         isRunning: false,
@@ -82,7 +83,7 @@ async function install(rack: OpenRack, entry: MachineSpec, given: AddWish): Prom
     const outcome = 'early' in wipe ? wipe.early : await runProposal(rack, wipe);
     if (outcome.kind !== 'done') return outcome;
   }
-  const proposal = await proposeNodeAdd(rack, wish);
+  const proposal = await proposeNodeAdd(rack, wish, entry.name);
   return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
 }
 

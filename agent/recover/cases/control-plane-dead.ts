@@ -1,4 +1,5 @@
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { machinesOnly } from '../../node-add/machines-only.ts';
 import { replaceMachine } from '../../replace/replace-machine.ts';
 import { isSilent, told } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
@@ -27,7 +28,11 @@ export const controlPlaneDead: RecoveryCase = {
     };
   },
   recover: (rack, { machine = '' }, wish) =>
-    replaceMachine(rack, ensureMachine(rack.options.rackFile.spec, machine), wish),
+    replaceMachine(
+      rack,
+      ensureMachine(rack.options.rackFile.spec, machine),
+      machinesOnly(wish, rack.options.rackFile.spec.name),
+    ),
 };
 
 const spareOf = (count: number) =>
