@@ -3,7 +3,9 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { readIdentities } from '../../../rack/memory/age-identities.ts';
 import { identityMissing } from '../../../rack/memory/secrets-faults.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { TalosClient } from '../../../talos/index.ts';
 import { backupsIn } from '../../backup/backup-site.ts';
+import { corruptMembers } from '../../mend-member/corrupt-members.ts';
 import { chooseBackup, type WholeBackup } from './choose-backup.ts';
 import { keepSurvivorData } from './keep-survivor-data.ts';
 
@@ -37,11 +39,17 @@ export async function findSource(
   if (sealer === undefined) throw identityMissing({ path: folder, identityPath });
   const identities = [sealer, ...others] as const;
   for (const entry of readOnly ? [] : survivors) {
-    await ports.files.makeDirectory(folder, 0o700);
     const path = await cluster
-      .talos(entry, (client) =>
-        keepSurvivorData({ machine: entry.name, client }, { spec, identities, folder, signal: stop }, ports),
-      )
+      .talos(entry, async (client) => {
+        // Its revision may be the highest: it is kept where no backup is looked for.
+        const into = (await isCorrupt(client, stop)) ? `${folder}/corrupt` : folder;
+        await ports.files.makeDirectory(into, 0o700);
+        return keepSurvivorData(
+          { machine: entry.name, client },
+          { spec, identities, folder: into, signal: stop },
+          ports,
+        );
+      })
       .catch((thrown: unknown) => {
         const { code, message } = faultFrom(thrown);
         if (code !== 'cluster/etcd-snapshot-damaged' && !message.includes('member/snap/db: no such file')) throw thrown;
@@ -55,3 +63,9 @@ export async function findSource(
   if (backup === undefined && !readOnly) throw noBackup({ folder });
   return { backup, identities };
 }
+
+const isCorrupt = (client: Pick<TalosClient, 'etcdStatus'>, signal: AbortSignal) =>
+  client.etcdStatus({ signal }).then(
+    ({ errors, memberId }) => corruptMembers(errors).includes(memberId),
+    () => false,
+  );
