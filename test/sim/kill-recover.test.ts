@@ -98,8 +98,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       expect(departed(site)[1]).toBe('cp-1');
       await expectWhole(site);
 
-      site.rack.machine('cp-3').ail('certificate-ended');
-      await site.clock.sleep(minutes(1));
+      await bootWith(site, 'cp-3', 'certificate-ended');
       const refused = await site.run(['recover', '--yes', '--confirm', 'cp-3']);
       expectExit(refused, 3, 'agent/recovered-by-hand');
       expect(refused.events).toContainEqual(expect.objectContaining({ kind: 'keys-refused', machine: 'cp-3' }));

@@ -116,7 +116,7 @@ export async function listenConfigured(node: TalosNode, config: NodeConfig): Pro
   const names = [node.hostname, node.address, '127.0.0.1', ...config.certSans];
   const longAgo = { ...clock, now: () => new Date(clock.now().getTime() - 48 * 3_600_000) };
   const newIdentity = () =>
-    fabric.serverCertificate(node.config ?? config, names, node.hasEndedCertificate ? longAgo : clock);
+    fabric.serverCertificate(node.config ?? config, names, time.backdatesCertificates ? longAgo : clock);
   const trusted = () => (node.config ?? config).trusted.join('\n');
   const { epoch } = time;
   const identity = await newIdentity();

@@ -5,7 +5,7 @@ export const spareTimeServer = '192.0.2.123';
 
 const etcdOf = ({ host, systemDisk }: TalosNode) => host.fabric.etcd.byId(systemDisk?.install?.etcd?.clusterId ?? 0n);
 
-/** What can befall a machine while it runs. The last three show with its next boot. */
+/** What can befall a machine while it runs. The last four show with its next boot. */
 export const ailments = {
   'etcd-corrupt': (node) => void etcdOf(node)?.alarms.push({ memberId: node.etcdMemberId ?? 0n, alarm: 'CORRUPT' }),
   'slow-while-leading'(node) {
@@ -28,16 +28,15 @@ export const ailments = {
     if (member !== undefined) member.isUp = false;
     node.isEtcdCutOff = true;
   },
-  'certificate-ended'(node) {
-    node.hasEndedCertificate = true;
-    void node.renewCertificate();
-  },
   'new-volume': (node) => void node.mappedDevices.push('linstor_data-pvc--new_00000'),
   'etcd-damaged'({ systemDisk }) {
     if (systemDisk?.install?.etcd !== undefined)
       systemDisk.install.etcd = { ...systemDisk.install.etcd, isDamaged: true };
   },
   'state-lost': (node) => node.systemDisk?.erasePartition('STATE'),
+  'certificate-ended'({ host }) {
+    host.time.backdatesCertificates = true;
+  },
   'time-servers-gone'({ host }) {
     host.time.onlyServer = spareTimeServer;
   },

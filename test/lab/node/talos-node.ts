@@ -41,7 +41,6 @@ export class TalosNode implements NodeView {
   /** Nothing from outside reaches it at the shared address, until the reboot. */
   isDeafOnVip = false;
   isEtcdCutOff = false;
-  hasEndedCertificate = false;
   staticPods: NodeFacts['staticPods'] = {};
   /** New with each boot. */
   readonly bootId: string;

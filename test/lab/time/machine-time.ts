@@ -15,6 +15,7 @@ export class MachineTime {
   epoch = 0;
   /** The one time server that it reaches, when its own are gone. */
   onlyServer: string | undefined;
+  backdatesCertificates = false;
   readonly #truth: Clock;
   readonly #skew: Skew | undefined;
   #aheadMillis: number;

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import type { Plan } from '../../core/plan/step.ts';
+import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { MachinePower } from '../../pxe/index.ts';
+import type { OpenRack } from '../../rack/run/open-rack.ts';
+import { outcomeOf } from '../../rack/run/run-outcome.ts';
+import { type MortalCommand, MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
+import { memberSite } from '../mend-member/member-site.ts';
+import { stuckMemberPlan } from '../mend-member/stuck-member-plan.ts';
+import { rebootPlan } from '../reboot/run-reboot.ts';
+import { fenceBy } from '../remove-dead/fence.ts';
+import { vacateSlot } from '../replace/replace-machine.ts';
+import { restorePlan } from '../restore/restore-plan.ts';
+import { restoreSite } from '../restore/restore-site.ts';
+import { well } from '../status/testing/well-cluster.ts';
+import { configLost } from './cases/config-lost.ts';
+
+const offSwitch = { by: 'its switch', status: async () => 'off' } as unknown as MachinePower;
+
+async function gatesOf(planOf: (rack: OpenRack, entry: MachineSpec) => Plan) {
+  const gates: Record<string, readonly string[] | undefined> = {};
+  await (await MortalRack.start()).run(async (rack, entry) => {
+    for (const step of planOf(rack, entry)) gates[step.id] = step.gates?.map(({ id }) => id);
+    return undefined;
+  }, 'cp-1');
+  return gates;
+}
+
+describe('what cannot be taken back', () => {
+  it('stands, in a restore, behind the fence, a whole backup and an etcd without a leader', async () => {
+    const gates = await gatesOf((rack, entry) => {
+      const dead = [{ entry: { ...entry, name: 'cp-2' }, fence: fenceBy('cp-2', offSwitch, rack.ports.clock) }];
+      return restorePlan(restoreSite(rack, { living: [entry], dead, backup: '', identities: [] }));
+    });
+    const grave = ['fenced', 'backup-whole', 'etcd-leaderless'];
+    expect(gates).toMatchObject({
+      'empty-etcd/cp-1': grave,
+      'restore-etcd': grave,
+      'release-controllers': ['volumes-compared', 'flux-compared'],
+    });
+  });
+
+  it('stands, in a boot that wipes data of etcd, behind volumes, majority and membership', async () => {
+    const gates = await gatesOf((rack, entry) => rebootPlan(rack, entry, { isEmptying: true }));
+    expect(gates['reboot/cp-1']).toEqual(expect.arrayContaining(['drbd', 'etcd-majority', 'no-member']));
+  });
+
+  it('needs the typed name when the switch in the rack file is that of the successor', async () => {
+    const rack = await MortalRack.start();
+    rack.machines.off(rack.machine('cp-2'));
+    rack.putSpareInto('cp-2');
+    rack.power = offSwitch;
+    const unnamed: MortalCommand = (open, entry, { approval }) =>
+      vacateSlot(open, entry, { approval: { ...approval, confirm: [] } });
+    expect(await rack.run(unnamed, 'cp-2')).toBe('installer/not-approved');
+  });
+});
+
+describe('a member of etcd stays', () => {
+  it.each([
+    ['that looked stuck and votes again', [], 'agent/member-votes-again'],
+    ['that is stuck while another one is away', ['cp-2', 'cp-3'], 'installer/quorum-in-danger'],
+  ])('%s', async (_which, away, fault) => {
+    const rack = await MortalRack.start({ controlPlanes: 5 });
+    for (const name of away) rack.machines.off(rack.machine(name));
+    const seat = { name: 'cp-2', id: rack.machine('cp-2').member!.id };
+    const outcome = await rack.run(
+      async (open) => outcomeOf(await open.execute(stuckMemberPlan(seat, memberSite(open)))),
+      'cp-2',
+    );
+    expect([outcome, rack.machines.etcd.members.size]).toEqual([fault, 5]);
+  });
+
+  it('whose machine seemed to have lost its config, and runs from its disk again', async () => {
+    const rack = await MortalRack.start();
+    const finding = { machine: 'cp-2', says: '', evidence: [] };
+    const mend: MortalCommand = (open, _entry, wish) =>
+      configLost('controlplane').recover(open, finding, { ...wish, overrides: [], offlineBecause: undefined }, well);
+    expect([await rack.run(mend, 'cp-2'), rack.machines.etcd.members.size]).toEqual(['core/step-timeout', 3]);
+  });
+});
