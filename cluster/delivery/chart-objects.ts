@@ -1,5 +1,6 @@
 import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import type { Chart, Component, HelmValues } from '../catalog/component.ts';
+import { chartSources } from '../charts/chart-sources.ts';
 import { fluxNamespace } from '../flux/flux-objects.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 
@@ -21,9 +22,9 @@ export function chartObjects(component: Released, chart: Chart, values: HelmValu
   const target = namespace?.name ?? fluxNamespace;
   const crds = chart.skipsDefinitions ? 'Skip' : 'CreateReplace';
   const retry = { strategy: { name: 'RetryOnFailure', retryInterval: '30s' }, crds };
-  const { source, reference } = chartSource(id, chart, mirror, within !== undefined);
+  const { kind, sources } = chartSources(id, chart, mirror);
   return [
-    source,
+    ...sources,
     {
       apiVersion: 'helm.toolkit.fluxcd.io/v2',
       kind: 'HelmRelease',
@@ -35,56 +36,12 @@ export function chartObjects(component: Released, chart: Chart, values: HelmValu
         targetNamespace: target,
         storageNamespace: target,
         ...(within === undefined ? {} : { kubeConfig: { secretRef: { name: within.kubeconfig } } }),
-        ...reference,
+        // Never `chart`: a release may not have both, and whoever takes it over cannot take out the one while he sets the other.
+        chartRef: { kind, name: id, ...(within === undefined ? {} : { namespace: fluxNamespace }) },
         install: retry,
         upgrade: retry,
         values,
       },
     },
   ];
-}
-
-function chartSource(id: string, { repository, name, version, folder }: Chart, mirror: Mirror, isElsewhere: boolean) {
-  const metadata = { name: id, namespace: fluxNamespace };
-  const at = { name: id, ...(isElsewhere ? { namespace: fluxNamespace } : {}) };
-  const registry = mirror?.charts ?? repository;
-  if (folder !== undefined && mirror === undefined) {
-    return {
-      source: {
-        apiVersion: 'source.toolkit.fluxcd.io/v1',
-        kind: 'GitRepository',
-        metadata,
-        spec: { interval: '1h', url: repository, ref: { tag: version } },
-      },
-      reference: { chart: { spec: { chart: `./${folder}`, sourceRef: { kind: 'GitRepository', ...at } } } },
-    };
-  }
-  if (!registry.startsWith('oci://')) {
-    return {
-      source: {
-        apiVersion: 'source.toolkit.fluxcd.io/v1',
-        kind: 'HelmRepository',
-        metadata,
-        spec: { interval: '1h', url: registry },
-      },
-      reference: { chart: { spec: { chart: name, version, sourceRef: { kind: 'HelmRepository', ...at } } } },
-    };
-  }
-  return {
-    source: {
-      apiVersion: 'source.toolkit.fluxcd.io/v1',
-      kind: 'OCIRepository',
-      metadata,
-      spec: {
-        interval: '1h',
-        url: `${registry}/${name}`,
-        ref: { tag: version.replaceAll('+', '_') },
-        layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
-        ...(mirror?.insecure ? { insecure: true } : {}),
-        ...(mirror?.caSecret === undefined ? {} : { certSecretRef: { name: mirror.caSecret } }),
-        ...(mirror?.secret === undefined ? {} : { secretRef: { name: mirror.secret } }),
-      },
-    },
-    reference: { chartRef: { kind: 'OCIRepository', ...at } },
-  };
 }

@@ -84,10 +84,10 @@ describe('renderTree', () => {
       caSecret: 'ca',
     };
     const [online, mirrored] = [treeOf(all), treeOf({ ...all, source })];
-    const isSource = ({ kind }: KubeObject) => kind.endsWith('Repository');
+    const isSource = ({ kind }: KubeObject) => /Repository$|^HelmChart$/.test(kind);
 
     it('differs in nothing but where charts, manifests and providers come from', () => {
-      const origins = ['chart', 'chartRef', 'fetchConfig', 'configSecret'];
+      const origins = ['chartRef', 'fetchConfig', 'configSecret'];
       const settled = (object: KubeObject) => ({
         ...object,
         resources: digList(object, 'resources').map((one) => String(one).replace(/^https:.*/, 'a manifest')),
@@ -95,10 +95,9 @@ describe('renderTree', () => {
       });
       const rest = (tree: typeof online) =>
         [...tree].map(([path, objects]) => [path, objects.filter((one) => !isSource(one)).map(settled)]);
-      // A list of health checks names the source by its kind.
-      expect(rest(mirrored)).toEqual(
-        JSON.parse(JSON.stringify(rest(online)).replaceAll('HelmRepository', 'OCIRepository')),
-      );
+      // A list of health checks names the sources by their kinds.
+      const inRegistry = JSON.stringify(rest(online)).replaceAll(/HelmRepository.*?HelmChart/g, 'OCIRepository');
+      expect(rest(mirrored)).toEqual(JSON.parse(inRegistry));
     });
 
     it('has each chart in the same version, with the credentials and the authority of the mirror', () => {

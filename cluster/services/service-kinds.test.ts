@@ -62,7 +62,8 @@ describe('a service', () => {
 
   it('of a chart sets only values that the chart has', () => {
     const paths = of(objects, 'HelmRelease').flatMap((release) => {
-      const chart = digText(release, 'spec', 'chart', 'spec', 'chart') ?? '';
+      const source = of(objects, 'HelmChart').find(({ metadata }) => metadata.name === release.metadata.name);
+      const chart = digText(source, 'spec', 'chart') ?? '';
       return Object.entries(dig(release, 'spec', 'values') as object).flatMap(([key, value]) =>
         typeof value === 'object' ? Object.keys(value as object).map((inner) => [chart, key, inner]) : [[chart, key]],
       );

@@ -36,7 +36,7 @@ describe('installPlatform', () => {
     const cilium = step('cilium');
     expect(await cilium.check(never, signal)).toMatchObject({ kind: 'todo' });
     await cilium.apply!(undefined, signal);
-    expect(applied.map(({ kind }) => kind)).toEqual(['HelmRepository', 'HelmRelease']);
+    expect(applied.map(({ kind }) => kind)).toEqual(['HelmRepository', 'HelmChart', 'HelmRelease']);
     expect(await cilium.check({ ...never, uncertain: true }, signal)).toEqual({ kind: 'done' });
   });
 

@@ -61,7 +61,7 @@ describe('rackwright up with a platform and without a repository', () => {
       expectExit(missing, 2);
       const diff = await site.run(['platform', 'diff'], { isPlain: true });
       expect(diff.out).toMatch(
-        /^LAYER .*\nmetrics-server +HelmRepository \S+ +add *\nmetrics-server +HelmRelease \S+ +add *\n$/,
+        /^LAYER .*\nmetrics-server +HelmRepository \S+ +add *\nmetrics-server +HelmChart \S+ +add *\nmetrics-server +HelmRelease \S+ +add *\n$/,
       );
       expectExit(diff, 2);
       expectExit(await site.up(), 0);

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { parseAllDocuments, stringify } from 'yaml';
 import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
 import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
 import { metallb } from '../../../cluster/catalog/metallb/metallb.ts';
@@ -129,7 +128,7 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     expect(await faultsOf(await cluster.up(served))).toEqual([expect.stringContaining('does not point at oci://')]);
   });
 
-  it('bring up `minimal` from Helm repositories; git takes over, a failure holds only its own and is mended, a version rolls out, and what is left out goes', async () => {
+  it('bring up `minimal` from Helm repositories; git takes over and turns to a mirror at once, a failure holds only its own and is mended, a version rolls out, and what is left out goes', async () => {
     const { client, ...cluster } = await startEmptyCluster(programs, opened);
     await Promise.all([cluster.giveNetwork(), cluster.giveVolume()]);
     const inLab = (object: KubeObject): KubeObject => {
@@ -146,12 +145,8 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     await expectReleasedInOrder(alone, client);
 
     const source = git('minimal');
-    const taken = rackOf({ source: undefined }, source);
-    const textInLab = (text: string) =>
-      parseAllDocuments(text)
-        .map((one) => `---\n${stringify(inLab(one.toJS() as KubeObject))}`)
-        .join('');
-    await mirror.server.commit('minimal', treeOf(taken, textInLab));
+    const taken = rackOf({}, source);
+    await mirror.server.commit('minimal', treeOf(taken));
     expect(await faultsOf(await cluster.up(taken))).toEqual([]);
     await expectOpen(taken, client);
 
@@ -163,6 +158,12 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
       'metrics-server': /^HelmRelease .*a wrong value/,
       'vertical-pod-autoscaler': /^waits for metrics-server: .*a wrong value/,
     });
+
+    // With a machine less there are fewer copies, and parameters of a StorageClass cannot change.
+    const fewer = { ...broken, machines: broken.machines.slice(0, 2) };
+    expect((await diffPlatform(fewer, client)).filter(({ change }) => change === 'refuse')).toMatchObject([
+      { object: 'StorageClass replicated', why: expect.stringMatching(/parameters: (Forbidden|Invalid)/) as string },
+    ]);
 
     const mended = rackOf({ with: more.slice(0, 2) }, source);
     const differences = (await diffPlatform(mended, client)).map(({ layer, change, field = '' }) =>

@@ -51,7 +51,7 @@ describe('a cluster of a tenant', () => {
     const release = find(orderedWith({}).own, 'HelmRelease');
     expect(release?.metadata.namespace).toBe('tenant-shop');
     expect(dig(release, 'spec', 'kubeConfig')).toEqual({ secretRef: { name: 'kubernetes-prod-kubeconfig' } });
-    expect(dig(release, 'spec', 'chart', 'spec', 'sourceRef', 'namespace')).toBe('flux-system');
+    expect(dig(release, 'spec', 'chartRef', 'namespace')).toBe('flux-system');
   });
 });
 

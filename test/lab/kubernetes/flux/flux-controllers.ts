@@ -6,6 +6,7 @@ import type { KubeStore } from '../objects/kube-store.ts';
 import { isReady, podProblem } from './flux-pod-problem.ts';
 import { applyKustomization, fetchSource, type Outcome } from './flux-reconcile.ts';
 import { installRelease, runReleased } from './helm-releases.ts';
+import { pullChart } from './pull-chart.ts';
 
 export interface FluxOptions {
   readonly clock: Clock;
@@ -54,6 +55,9 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
     if (running.has('source-controller')) {
       for (const source of sources.flatMap((kind) => store.all(sourceVersion, kind))) {
         reconcile(source, () => fetchSource(source, store, now), 'source-controller');
+      }
+      for (const chart of store.all(sourceVersion, 'HelmChart')) {
+        reconcile(chart, () => pullChart(chart, store), 'source-controller');
       }
     }
     if (running.has('kustomize-controller')) {

@@ -1,0 +1,33 @@
+import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
+import type { Chart } from '../catalog/component.ts';
+import { fluxNamespace } from '../flux/flux-objects.ts';
+import type { KubeObject } from '../kube/kube-object.ts';
+
+/** The objects by which Flux fetches a chart, all called `id`, and the kind of the one that a release names. */
+export function chartSources(id: string, chart: Chart, mirror: PlatformSettings['source']) {
+  const { repository, name, version, folder } = chart;
+  const source = (kind: string, spec: object): KubeObject => ({
+    apiVersion: 'source.toolkit.fluxcd.io/v1',
+    kind,
+    metadata: { name: id, namespace: fluxNamespace },
+    spec: { interval: '1h', ...spec },
+  });
+  const registry = mirror?.charts ?? repository;
+  if (registry.startsWith('oci://')) {
+    const inRegistry = source('OCIRepository', {
+      url: `${registry}/${name}`,
+      ref: { tag: version.replaceAll('+', '_') },
+      layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
+      ...(mirror?.insecure ? { insecure: true } : {}),
+      ...(mirror?.caSecret === undefined ? {} : { certSecretRef: { name: mirror.caSecret } }),
+      ...(mirror?.secret === undefined ? {} : { secretRef: { name: mirror.secret } }),
+    });
+    return { kind: inRegistry.kind, sources: [inRegistry] };
+  }
+  const [home, inHome] =
+    folder === undefined
+      ? [source('HelmRepository', { url: repository }), { chart: name, version }]
+      : [source('GitRepository', { url: repository, ref: { tag: version } }), { chart: `./${folder}` }];
+  const packed = source('HelmChart', { ...inHome, sourceRef: { kind: home.kind, name: id } });
+  return { kind: packed.kind, sources: [home, packed] };
+}
