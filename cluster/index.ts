@@ -47,6 +47,7 @@ export { readStorage } from './linstor/read-storage.ts';
 export { readWishedCopies, type WishedCopies } from './linstor/read-wished-copies.ts';
 export type { Replica, StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
 export { diffPlatform, type PlatformDifference } from './platform-diff/diff-platform.ts';
+export { chartsFolder, serviceCharts } from './services/chart/service-charts.ts';
 export { listServices, type OfferedService } from './services/list-services.ts';
 export { orderService } from './services/order-service.ts';
 export { orderTenant } from './tenants/order-tenant.ts';

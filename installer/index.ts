@@ -2,6 +2,7 @@
 
 export { platformArtifact } from './artifact/platform-artifact.ts';
 export { pushArtifact } from './artifact/push-artifact.ts';
+export { pushServiceCharts } from './artifact/push-service-charts.ts';
 export { resolveDigest } from './artifact/resolve-digest.ts';
 export { readFluxManifest } from './plan/read-flux-manifest.ts';
 export { type PlanFile, parsePlanFile } from './plan-file/plan-file.ts';

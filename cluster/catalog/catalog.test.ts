@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
 import { problemsOf } from '../../test/catalog/definition-problems.ts';
-import { everyOrder } from '../../test/catalog/every-order.ts';
+import { everyTemplate } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { cozystackPackage } from '../cozystack/cozystack-package.ts';
 import { platformLayers } from '../delivery/layers.ts';
@@ -52,7 +52,7 @@ describe('the catalog', () => {
   });
 
   it('keeps whatever defines a kind that tenants have objects of: they would go with its definition', () => {
-    const groups = everyOrder(everything).map(({ apiVersion }) => apiVersion.split('/')[0] ?? '');
+    const groups = everyTemplate(everything).map(({ apiVersion }) => apiVersion.split('/')[0] ?? '');
     const defining = withSource.filter(({ id }) =>
       chartFacts(id).objects.some(
         ({ kind, name }) => kind === 'CustomResourceDefinition' && groups.some((group) => name.endsWith(`.${group}`)),

@@ -3,6 +3,7 @@ import type { Component } from '../catalog/component.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
 import { selectComponents } from '../catalog/select-components.ts';
 import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
+import { offeredCharts } from '../services/service-kinds.ts';
 
 /** Something that has to be in a mirror for a platform to be installed from it. */
 export interface Artifact {
@@ -15,7 +16,7 @@ export interface Artifact {
 }
 
 /**
- * Everything that the platform of a rack file is made of, with the images in the manifest of `flux`. What operators start later by
+ * Everything that the platform of a rack file and its services are made of, each once, with the images in the manifest of `flux`. What operators start later by
  * themselves is not known here.
  */
 export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): readonly Artifact[] {
@@ -24,13 +25,18 @@ export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): 
   const containers = flux.flatMap((one) => digList(one, 'spec', 'template', 'spec', 'containers'));
   const providersOf = ({ id: component, providers }: Component) =>
     (providers?.(facts) ?? []).map((reference): Artifact => ({ kind: 'provider', reference, component }));
-  return [
+  const all = [
     ...imagesOf({ id: 'flux', images: containers.flatMap((one) => digText(one, 'image') ?? []) }),
     ...components.flatMap((one) => [...sourcesOf(one), ...providersOf(one), ...imagesOf(one)]),
+    ...offeredCharts(facts).flatMap(({ id: kind, images = [], charts = [] }) => {
+      const id = `service/${kind}`;
+      return [...charts.flatMap((chart) => sourcesOf({ id, chart })), ...imagesOf({ id, images })];
+    }),
   ];
+  return all.filter((one) => all.find(({ reference }) => reference === one.reference) === one);
 }
 
-function sourcesOf({ id: component, chart, manifest }: Component): Artifact[] {
+function sourcesOf({ id: component, chart, manifest }: Pick<Component, 'id' | 'chart' | 'manifest'>): Artifact[] {
   const { digest } = chart ?? {};
   const known = digest === undefined ? {} : { digest: `sha256:${digest}` };
   return [

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { problemsOf } from '../../test/catalog/definition-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
@@ -7,8 +8,9 @@ import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
 import { renderTree } from './render-tree.ts';
 
 const objectsIn = (text: string) => parseAllDocuments(text).map((one) => one.toJS() as KubeObject);
+const withoutCharts = (rack: RackSpec) => renderTree(rack).filter(({ path }) => !path.startsWith('platform/charts'));
 const treeOf = (platform: object, nodes?: number) =>
-  new Map(renderTree(rackWith(platform, nodes)).map(({ path, text }) => [path, objectsIn(text)]));
+  new Map(withoutCharts(rackWith(platform, nodes)).map(({ path, text }) => [path, objectsIn(text)]));
 const released = (tree: ReturnType<typeof treeOf>, id: string) =>
   tree.get(`platform/${id}/objects.yaml`)?.find(({ kind }) => kind === 'HelmRelease');
 
@@ -18,7 +20,7 @@ describe('renderTree', () => {
   });
 
   it('says the same to a reader of YAML 1.1, as Flux is', () => {
-    for (const { path, text } of renderTree(rackWith({ profile: 'full', values: { cilium: { mode: 'off' } } }))) {
+    for (const { path, text } of withoutCharts(rackWith({ profile: 'full', values: { cilium: { mode: 'off' } } }))) {
       const read = parseAllDocuments(text, { version: '1.1' }).map((one) => one.toJS() as unknown);
       expect(read, path).toEqual(objectsIn(text));
     }

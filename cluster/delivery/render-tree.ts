@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Component } from '../catalog/component.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
+import { chartsFolder, serviceChartSource, serviceCharts } from '../services/chart/service-charts.ts';
 import { layerKustomization } from './layer-kustomization.ts';
 import { type Layer, namespaceMarks, platformLayers } from './layers.ts';
 import { manifestName } from './platform-artifacts.ts';
@@ -10,21 +11,26 @@ import { inSource, listOfResources, type TreeFile, treeFile } from './tree-file.
 const remarks = ['Made by `rackwright platform render`, which writes it anew: change the rack file instead.'];
 
 /**
- * The platform as files for the repository that Flux follows: a Kustomization for each layer, and a folder with its objects.
- * Equal rack files give equal files;
- * without a platform there are none.
+ * The platform as files for the repository that Flux follows: a Kustomization for each layer, a folder with its objects, and the charts of services.
+ * Equal rack files give equal files; without a platform there are none.
  */
 export function renderTree(spec: RackSpec): readonly TreeFile[] {
   const layers = platformLayers(spec);
   if (layers.length === 0) return [];
+  const charts = serviceCharts(spec);
+  const sources = charts.map((chart) => serviceChartSource(chart, spec));
   return [
-    treeFile('platform/kustomization.yaml', remarks, [listOfResources(['layers.yaml'])]),
+    treeFile('platform/kustomization.yaml', remarks, [
+      listOfResources(['layers.yaml', ...(charts.length === 0 ? [] : ['charts.yaml'])]),
+    ]),
     treeFile(
       'platform/layers.yaml',
       remarks,
       layers.map((layer) => kustomizationOf(layer, spec)),
     ),
     ...layers.flatMap((layer) => layerFiles(layer, spec.platform?.source?.manifests)),
+    ...(charts.length === 0 ? [] : [treeFile('platform/charts.yaml', remarks, sources)]),
+    ...charts.flatMap(({ files }) => files).map(({ path, text }) => ({ path: `${chartsFolder}/${path}`, text })),
   ];
 }
 

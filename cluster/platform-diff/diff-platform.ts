@@ -5,6 +5,7 @@ import { layersWithoutVolumes, platformLayers } from '../delivery/layers.ts';
 import { kustomizationOf } from '../delivery/render-tree.ts';
 import { fieldManager, type KubeClient } from '../kube/kube-client.ts';
 import { type KubeObject, nameOf } from '../kube/kube-object.ts';
+import { serviceChartSource, serviceCharts } from '../services/chart/service-charts.ts';
 import { diffFields, type FieldDifference } from './diff-fields.ts';
 import { findLeftOver } from './find-left-over.ts';
 
@@ -32,6 +33,9 @@ export async function diffPlatform(spec: RackSpec, client: Client): Promise<read
   for (const layer of layers) {
     const objects = [...(isFollowed ? [kustomizationOf(layer, spec)] : []), ...layer.objects];
     found.push(...(await Promise.all(objects.map((one) => diffObject(layer.id, one, manager, client)))).flat());
+  }
+  for (const chart of serviceCharts(spec)) {
+    found.push(...(await diffObject('services', serviceChartSource(chart, spec), manager, client)));
   }
   return [...found, ...(await findLeftOver(layers, client))];
 }

@@ -1,7 +1,9 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
 import { selectComponents } from '../catalog/select-components.ts';
+import { rulesOf } from './service-kind.ts';
 import { serviceKinds } from './service-kinds.ts';
+import { readValues } from './values/read-values.ts';
 
 /** A kind of service as a rack can have it. */
 export interface OfferedService {
@@ -20,15 +22,14 @@ export interface OfferedService {
 
 export function listServices(spec: RackSpec): readonly OfferedService[] {
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
-  return serviceKinds.map(({ id: kind, purpose, needs, values }) => ({
-    kind,
-    purpose,
-    values: Object.entries(values).map(([name, { standard, allowed }]) => ({
+  return serviceKinds.map((kind) => {
+    const { id, purpose, needs } = kind;
+    const standards = readValues(rulesOf(kind), new Map(), facts).values;
+    const values = Object.entries(rulesOf(kind)).map(([name, { allowed }]) => ({
       name,
-      ...(standard === undefined ? {} : { standard: standard(facts) }),
+      ...(standards[name] === undefined ? {} : { standard: standards[name] }),
       allowed: allowed(facts),
-    })),
-    needs,
-    missing: needs.filter((id) => !facts.has(id)),
-  }));
+    }));
+    return { kind: id, purpose, values, needs, missing: needs.filter((one) => !facts.has(one)) };
+  });
 }

@@ -5,8 +5,10 @@ import { type Order, orderFiles } from '../delivery/order-files.ts';
 import { type OrderProblem, orderUnfit, unless } from '../delivery/order-unfit.ts';
 import { readyBefore } from '../delivery/ready-before.ts';
 import { isTenantPath, tenantFolder, tenantNamespace, tenantPathForm } from '../tenants/tenant-path.ts';
-import type { ServiceKind } from './service-kind.ts';
+import { serviceRelease } from './chart/service-release.ts';
+import { rulesOf, type ServiceKind } from './service-kind.ts';
 import { serviceKinds } from './service-kinds.ts';
+import { readValues } from './values/read-values.ts';
 
 interface ServiceWish {
   readonly kind: string;
@@ -27,17 +29,18 @@ export function orderService(wish: ServiceWish, spec: RackSpec): Order {
   }
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
   const before = readyBefore(kind.needs, spec);
-  const { values, problems } = readValues(kind, wish.values, facts);
+  const { values, problems } = readValues(rulesOf(kind), wish.values, facts);
   const all = [
     ...unless(/^[a-z]([a-z0-9-]{0,18}[a-z0-9])?$/.test(name), 'name', () => `must be ${nameForm}`),
     ...unless(isTenantPath(tenant), '--tenant', () => `must be ${tenantPathForm}`),
+    ...unknownValues(kind, wish.values),
     ...problems,
     ...before.problems,
   ];
   if (all.length > 0) throw orderUnfit({ what, problems: all });
 
   const namespace = tenantNamespace(tenant);
-  const order = { name: `${kind.id}-${name}`, namespace, values, facts, mirror: spec.platform?.source };
+  const order = { name: `${kind.id}-${name}`, namespace, values, facts };
   const secret = kind.secret?.(order);
   const remarks = [
     `Reached ${kind.access(order)}.`,
@@ -51,17 +54,13 @@ export function orderService(wish: ServiceWish, spec: RackSpec): Order {
   const needs = [namespace, ...before.needs];
   const first = kind.first && {
     id: `${namespace}.${kind.first.id}-${name}`,
-    objects: kind.first.objects(order),
     needs,
-    ready: kind.first.ready,
-    watches: [],
+    ...serviceRelease(kind.first, { ...order, name: `${kind.first.id}-${order.name}` }, spec),
   };
   const ordered = {
     id: `${namespace}.${order.name}`,
-    objects: kind.objects(order),
     needs: first === undefined ? needs : [...needs, first.id],
-    ready: kind.ready ?? [],
-    watches: kind.watches?.(order) ?? [],
+    ...serviceRelease(kind, order, spec),
     ...(kind.minutes === undefined ? {} : { minutes: kind.minutes }),
   };
   const folder = `tenants/${tenant}/${order.name}`;
@@ -71,19 +70,8 @@ export function orderService(wish: ServiceWish, spec: RackSpec): Order {
 const nameForm =
   'lower-case letters, digits and dashes, with a letter first and no dash last, and no more than 20 characters';
 
-/** Each value as it was typed, or its standard, and what does not keep its rule. */
-function readValues(kind: ServiceKind, typed: ReadonlyMap<string, string>, facts: ReturnType<typeof platformFacts>) {
-  const problems: OrderProblem[] = [...typed.keys()]
-    .filter((key) => !Object.hasOwn(kind.values, key))
-    .map((key) => {
-      const known = Object.keys(kind.values).join(', ');
-      return { at: `--set ${key}`, message: `${kind.id} has no such value; allowed: ${known === '' ? 'none' : known}` };
-    });
-  const values: Record<string, string> = {};
-  for (const [key, { standard, allowed, fits }] of Object.entries(kind.values)) {
-    const text = typed.get(key) ?? standard?.(facts);
-    if (text !== undefined && fits(text, facts)) values[key] = text;
-    else problems.push({ at: `--set ${key}`, message: `must be ${allowed(facts)}` });
-  }
-  return { values, problems };
+function unknownValues(kind: ServiceKind, typed: ReadonlyMap<string, string>): readonly OrderProblem[] {
+  const known = Object.keys(rulesOf(kind));
+  const message = `${kind.id} has no such value; allowed: ${known.join(', ') || 'none'}`;
+  return [...typed.keys()].filter((key) => !known.includes(key)).map((key) => ({ at: `--set ${key}`, message }));
 }

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../kube/kube-object.ts';
+import { unquoted } from './chart/template-text.ts';
 
 type Protocol = 'TCP' | 'UDP';
 
@@ -7,7 +8,7 @@ interface Opened {
   readonly namespace: string;
   /** Labels of the pods that answer. */
   readonly pods: Readonly<Record<string, string>>;
-  readonly port: number;
+  readonly port: string;
   readonly protocols: readonly Protocol[];
 }
 
@@ -22,7 +23,7 @@ export const openToWorld = ({ name, namespace, pods, port, protocols }: Opened):
       {
         // Where the network has no tunnels, a machine stands in for whoever comes from outside through it.
         fromEntities: ['world', 'remote-node'],
-        toPorts: [{ ports: protocols.map((protocol) => ({ port: String(port), protocol })) }],
+        toPorts: [{ ports: protocols.map((protocol) => ({ port, protocol })) }],
       },
     ],
   },
@@ -39,8 +40,8 @@ export const outsideAddress = (opened: Opened, outsidePort = opened.port): reado
       selector: opened.pods,
       ports: opened.protocols.map((protocol) => ({
         name: protocol.toLowerCase(),
-        port: outsidePort,
-        targetPort: opened.port,
+        port: unquoted(outsidePort),
+        targetPort: unquoted(opened.port),
         protocol,
       })),
     },

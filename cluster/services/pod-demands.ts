@@ -1,3 +1,5 @@
+import { unquoted } from './chart/template-text.ts';
+
 /** What a pod of a service asks for; it never gets more memory than that, so that the quota of its tenant holds. */
 export const demandsOf = ({ cpu, memory }: Readonly<Record<'cpu' | 'memory', string>>) => ({
   requests: { cpu, memory },
@@ -13,8 +15,8 @@ export const oneANode = (matchLabels: Readonly<Record<string, string>>) => ({
   },
 });
 
-/** For what copies all its data itself: with a single copy the volume has the others. */
-export const volumeClass = (replicas: number) => (replicas > 1 ? 'local' : 'replicated');
+/** In a template: whether it has more than one copy. */
+export const hasCopies = unquoted('{{ gt (int .Values.replicas) 1 }}');
 
 export const claimOf = (storage: string, storageClassName: string) => ({
   accessModes: ['ReadWriteOnce'],

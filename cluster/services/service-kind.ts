@@ -1,30 +1,36 @@
-import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
-import type { ObjectReference } from '../catalog/component.ts';
+import type { Chart, ObjectReference } from '../catalog/component.ts';
 import type { PlatformFacts } from '../catalog/platform-facts.ts';
 import type { ReadyRule } from '../catalog/ready-rule.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
-import type { ValueRule } from './value-rule.ts';
+import type { ValueRule } from './values/value-rule.ts';
 
-/** Something that a tenant can order, and all that is known of it. Each is a file in a room of `cluster/services/kinds`. */
-export interface ServiceKind<Value extends string = string> {
+/** What a Helm chart of ours is made of. */
+export interface ServiceChart<Value extends string = string> {
   readonly id: string;
   /** What it is: a line of the table in docs/services.md. */
   readonly purpose: string;
-  /** Components of the platform that make it. */
-  readonly needs: readonly string[];
   readonly values: Readonly<Record<Value, ValueRule>>;
-  /** In the namespace of the tenant, of kinds that the components define. */
+  /**
+   * Its template. Name, namespace and values come as `{{ .Values.size }}`, so that what follows from them is said in the words of Helm.
+   * An object whose name follows from a value is not waited for.
+   */
   objects(order: ServiceOrder<Value>): readonly KubeObject[];
-  /** What has to be ready before those above are even taken; the name of its Kustomization begins with `id`. */
-  readonly first?: {
-    readonly id: string;
-    objects(order: ServiceOrder<Value>): readonly KubeObject[];
-    readonly ready: readonly ReadyRule[];
-  };
+  /** What it runs, beside the images of the components that it needs. */
+  readonly images?: readonly string[];
+  /** Charts of others that it makes releases of. */
+  readonly charts?: readonly Chart[];
   /** When these are ready, where their kinds do not say it by a condition `Ready`. */
   readonly ready?: readonly ReadyRule[];
   /** What its operator makes of them, where they say nothing of themselves. */
   watches?(order: ServiceOrder<Value>): readonly ObjectReference[];
+}
+
+/** Something that a tenant can order, and all that is known of it. Each is a file in a room of `cluster/services/kinds`. */
+export interface ServiceKind<Value extends string = string> extends ServiceChart<Value> {
+  /** Components of the platform that make it. */
+  readonly needs: readonly string[];
+  /** What has to be ready before its own objects are even taken: a release whose name has that `id` in front. */
+  readonly first?: ServiceChart;
   /** How long it may take to get ready; 10 when left out. */
   readonly minutes?: number;
   /** Where it answers, and to whom, in words that follow "Reached". */
@@ -39,9 +45,10 @@ export interface ServiceOrder<Value extends string = string> {
   readonly namespace: string;
   readonly values: Readonly<Record<Value, string>>;
   readonly facts: PlatformFacts;
-  /** Where charts come from when they do not come from the internet. */
-  readonly mirror: PlatformSettings['source'];
 }
 
 /** Ties the values that a kind reads to those that it names. */
 export const defineService = <Value extends string>(kind: ServiceKind<Value>): ServiceKind => kind;
+
+/** All that can be said in an order of a kind. */
+export const rulesOf = ({ values, first }: ServiceKind): ServiceChart['values'] => ({ ...values, ...first?.values });

@@ -1,3 +1,4 @@
+import type { PlatformFacts } from '../catalog/platform-facts.ts';
 import { bucket } from './kinds/data/bucket.ts';
 import { clickhouse } from './kinds/data/clickhouse.ts';
 import { ferretdb } from './kinds/data/ferretdb.ts';
@@ -13,7 +14,7 @@ import { vm } from './kinds/machines/vm.ts';
 import { balancer } from './kinds/network/balancer.ts';
 import { httpCache } from './kinds/network/http-cache.ts';
 import { vpn } from './kinds/network/vpn.ts';
-import type { ServiceKind } from './service-kind.ts';
+import type { ServiceChart, ServiceKind } from './service-kind.ts';
 
 /** All that tenants can order. */
 export const serviceKinds: readonly ServiceKind[] = [
@@ -33,3 +34,7 @@ export const serviceKinds: readonly ServiceKind[] = [
   httpCache,
   balancer,
 ];
+
+/** The charts of the kinds that a platform has all components for. */
+export const offeredCharts = ({ has }: PlatformFacts): readonly ServiceChart[] =>
+  serviceKinds.filter(({ needs }) => needs.every(has)).flatMap((kind) => (kind.first ? [kind.first, kind] : [kind]));

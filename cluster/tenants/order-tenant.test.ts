@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { everyOrder } from '../../test/catalog/every-order.ts';
+import { everyTemplate } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
@@ -80,7 +80,7 @@ describe('a tenant', () => {
   });
 
   it('lets its people look at whatever its services are made of', () => {
-    const ordered = everyOrder(rackWith({ with: catalog.map(({ id }) => id) }));
+    const ordered = everyTemplate(rackWith({ with: catalog.map(({ id }) => id) }));
     const groups = ordered
       .filter(({ metadata }) => metadata.namespace?.startsWith('tenant-'))
       .map(({ apiVersion }) => apiVersion.split('/')[0] ?? '')

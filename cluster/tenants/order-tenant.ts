@@ -4,7 +4,9 @@ import { type Order, orderFiles } from '../delivery/order-files.ts';
 import { orderUnfit, unless } from '../delivery/order-unfit.ts';
 import { readyBefore } from '../delivery/ready-before.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
-import { amount, processors } from '../services/value-rule.ts';
+import { amount } from '../services/values/amount.ts';
+import { processors } from '../services/values/value-rule.ts';
+import { fitsSchema } from '../services/values/value-schema.ts';
 import { isTenantPath, lineageOf, tenantFolder, tenantNamespace, tenantPathForm } from './tenant-path.ts';
 import { insideLabel, tenantLabel, tenantPolicy } from './tenant-policy.ts';
 import { tenantRoles } from './tenant-roles.ts';
@@ -33,9 +35,13 @@ export function orderTenant(wish: TenantWish, spec: RackSpec): Order {
   const problems = [
     ...unless(parent === undefined || hasParent, '--parent', () => `must be ${tenantPathForm}`),
     ...unless(isTenantPath(path) && !name.includes('-'), 'name', () => `must be ${tenantPathForm}`),
-    ...Object.entries(rules).flatMap(([key, { fits, allowed }]) => {
+    ...Object.entries(rules).flatMap(([key, { schema, allowed }]) => {
       const text = wish[key as keyof typeof rules];
-      return unless(text === undefined || fits(text, facts), `--${key}`, () => `must be ${allowed(facts)}`);
+      return unless(
+        text === undefined || fitsSchema(text, schema(facts)),
+        `--${key}`,
+        () => `must be ${allowed(facts)}`,
+      );
     }),
     ...before.problems,
   ];

@@ -10,7 +10,7 @@ const pushTakesAway = defineFault<{ at: string; lost: readonly string[] }>('inst
   exitCode: 3,
   title: ({ at, lost }) =>
     `${at} holds what this push lacks, and Flux may remove that from the cluster:\n  ${lost.join('\n  ')}`,
-  state: () => 'Nothing was pushed.',
+  state: () => 'The tag names what it named before.',
   remedy: () => 'Name the folder with your own files by --from, or say --prune if all of this is to go.',
 });
 

@@ -1,7 +1,10 @@
 import { parseAllDocuments } from 'yaml';
+import { catalog } from '../../cluster/catalog/catalog.ts';
+import { platformFacts } from '../../cluster/catalog/platform-facts.ts';
+import type { TreeFile } from '../../cluster/index.ts';
 import type { KubeObject } from '../../cluster/kube/kube-object.ts';
 import { orderService } from '../../cluster/services/order-service.ts';
-import { serviceKinds } from '../../cluster/services/service-kinds.ts';
+import { offeredCharts, serviceKinds } from '../../cluster/services/service-kinds.ts';
 import { orderTenant } from '../../cluster/tenants/order-tenant.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
@@ -11,7 +14,7 @@ const tenant = `${outer}-${'b'.repeat(12)}`;
 const name = `c${'-'.repeat(18)}d`;
 
 /** What has to be said of a kind. */
-const said = new Map([
+export const said = new Map([
   [
     'vm',
     new Map([
@@ -25,7 +28,20 @@ const said = new Map([
 ]);
 
 /** One tenant inside of another with a service of every kind, all under the longest names: the objects as Flux reads them. */
-export function everyOrder(spec: RackSpec): readonly KubeObject[] {
+export const everyOrder = (spec: RackSpec): readonly KubeObject[] => objectsIn(everyOrderFile(spec));
+
+export const objectsIn = (files: readonly TreeFile[]): readonly KubeObject[] =>
+  files
+    .filter(({ path }) => !path.endsWith('/kustomization.yaml'))
+    .flatMap(({ text }) => parseAllDocuments(text).map((one) => one.toJS() as KubeObject));
+
+/** The objects in the templates of all charts, for their kinds: only Helm knows the rest. */
+export function everyTemplate(spec: RackSpec): readonly KubeObject[] {
+  const facts = platformFacts(spec, catalog);
+  return offeredCharts(facts).flatMap((chart) => chart.objects({ name, namespace: 'tenant-a', values: {}, facts }));
+}
+
+function everyOrderFile(spec: RackSpec): readonly TreeFile[] {
   const space = { cpu: '8', memory: '32Gi', storage: '1Ti' };
   const orders = [
     orderTenant({ name: outer, ...space }, spec),
@@ -34,7 +50,5 @@ export function everyOrder(spec: RackSpec): readonly KubeObject[] {
       orderService({ kind, name, tenant, values: said.get(kind) ?? new Map() }, spec),
     ),
   ];
-  return orders
-    .flatMap(({ files }) => files.filter(({ path }) => !path.endsWith('/kustomization.yaml')))
-    .flatMap(({ text }) => parseAllDocuments(text).map((one) => one.toJS() as KubeObject));
+  return orders.flatMap(({ files }) => files);
 }

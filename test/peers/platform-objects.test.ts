@@ -11,6 +11,8 @@ import { everyOrder } from '../catalog/every-order.ts';
 import { rackWith } from '../catalog/rack-with.ts';
 import { createKubeCredentials } from '../lab/kubernetes/kube-credentials.ts';
 import { buildControlPlane, type ControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
+import { buildHelm } from './services/build-helm.ts';
+import { renderEveryOrder } from './services/render-releases.ts';
 
 const definitions = new URL('../catalog/definitions/', import.meta.url);
 const everything = { with: catalog.map(({ id }) => id), serviceAddresses: ['10.0.0.200-10.0.0.220'] };
@@ -20,6 +22,7 @@ let client: KubeClient;
 let transport: KubeTransport;
 
 beforeAll(async () => {
+  await buildHelm();
   const credentials = await createKubeCredentials();
   server = await startControlPlane(await buildControlPlane(), credentials);
   const kubeconfig = await credentials.kubeconfig(server.port);
@@ -90,7 +93,12 @@ describe('the real kube-apiserver', () => {
       const kustomizations = layers.map((layer) =>
         layerKustomization(layer, `./platform/${layer.id}`, 'GitRepository'),
       );
-      const objects = [...layers.flatMap((layer) => layer.objects), ...kustomizations, ...everyOrder(rack)];
+      const objects = [
+        ...layers.flatMap((layer) => layer.objects),
+        ...kustomizations,
+        ...everyOrder(rack),
+        ...(await renderEveryOrder(rack)),
+      ];
       // A dry run makes no namespace that others could lie in.
       for (const one of objects.filter(({ kind }) => kind === 'Namespace')) await client.apply(one);
       for (const name of new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))) {

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { platformLayers } from '../../../cluster/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
-import { platformArtifact, pushArtifact } from '../../../installer/index.ts';
+import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
 import { lacksResource } from '../../session/hint-at-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import { answer } from '../../session/printing/answer.ts';
@@ -36,7 +36,9 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
     const artifact = platformArtifact(spec, own);
     const [user, password] = [world.env['RACKWRIGHT_REGISTRY_USER'], world.env['RACKWRIGHT_REGISTRY_PASSWORD']];
     const login = user === undefined || password === undefined ? undefined : { user, password };
-    const is = await pushArtifact(artifact, { ...source, login, prune }, world.openHttp, new AbortController().signal);
+    const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];
+    await pushServiceCharts(spec, wish, world.openHttp, signal);
+    const is = await pushArtifact(artifact, wish, world.openHttp, signal);
     printLines(world, [
       `${source.url}:${source.tag}@${artifact.manifest.digest}: ${artifact.paths.length} files, ${is}.`,
     ]);

@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from 'node:path';
-import { renderTree } from '../../../cluster/index.ts';
+import { chartsFolder, renderTree } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { hintAtResources } from '../../session/hint-at-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
@@ -19,7 +19,9 @@ export const platformRender = (path: string, { to }: RenderFlags, world: World):
     const tree = renderTree(spec);
     if (tree.length === 0) throw noPlatform({ path });
     if (to === undefined) {
-      for (const { path: name, text } of tree) out.write(`---\n# ${name}\n${text}`);
+      // Templates are no YAML.
+      const objects = tree.filter((file) => !file.path.startsWith(`${chartsFolder}/`));
+      for (const { path: name, text } of objects) out.write(`---\n# ${name}\n${text}`);
       return 0;
     }
     const root = resolve(workingDirectory, to);

@@ -89,7 +89,7 @@ describe('rackwright service new', () => {
 
   it('tells what can be ordered here, and what is missing for the rest', async () => {
     expect(await run('service list')).toBe(0);
-    expect(world.said.out).toMatch(/^postgres +replicas=2 size=10Gi cpu=500m memory=1Gi +nothing/m);
+    expect(world.said.out).toMatch(/^postgres +replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi +nothing/m);
     expect(world.said.out).toMatch(/^vm +disk=\? key=\? type=u1\.medium +kubevirt-cdi/m);
   });
 });

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
+import type { Unquoted } from '../../services/chart/template-text.ts';
 
 /** The two are made for each other. */
 export const ferretdbImages = {
@@ -9,14 +10,22 @@ export const ferretdbImages = {
 export interface FerretdbWish {
   readonly name: string;
   readonly namespace: string;
-  readonly replicas: number;
+  readonly replicas: number | Unquoted;
+  readonly hasCopies: boolean | Unquoted;
   readonly storage: { readonly size: string; readonly storageClass: string };
   /** Of each copy of the database. */
   readonly resources?: object;
 }
 
 /** What speaks to MongoDB, and its PostgreSQL: that is called `NAME-db`, and the Secret of its user `NAME-db-superuser`. */
-export function ferretdbObjects({ name, namespace, replicas, storage, resources }: FerretdbWish): KubeObject[] {
+export function ferretdbObjects({
+  name,
+  namespace,
+  replicas,
+  hasCopies,
+  storage,
+  resources,
+}: FerretdbWish): KubeObject[] {
   const labels = { 'app.kubernetes.io/name': name };
   const database = `${name}-db`;
   /** From the Secret that the operator of the database makes for its superuser. */
@@ -36,8 +45,10 @@ export function ferretdbObjects({ name, namespace, replicas, storage, resources 
         postgresGID: 999,
         enableSuperuserAccess: true,
         // The budget of a single copy lets no node be drained, ever.
-        enablePDB: replicas > 1,
+        enablePDB: hasCopies,
         storage,
+        // Else two copies on volumes of one node could be all that there are.
+        affinity: { podAntiAffinityType: 'required' },
         ...(resources === undefined ? {} : { resources }),
         postgresql: {
           shared_preload_libraries: ['pg_cron', 'pg_documentdb_core', 'pg_documentdb'],

@@ -4,6 +4,9 @@
 //	flux-source GIT_FOLDER GIT_HTTP_BACKEND
 //
 // Prints its port as one line, and ends when its standard input does, so that it never outlives the test that started it.
+// It renders charts, too:
+//
+//	flux-source template NAME CHART --namespace NAMESPACE --values FILE
 package main
 
 import (
@@ -19,6 +22,12 @@ import (
 )
 
 func main() {
+	if len(os.Args) == 8 && os.Args[1] == "template" {
+		if err := template(os.Args[2], os.Args[3], os.Args[5], os.Args[7]); err != nil {
+			log.Fatal(err)
+		}
+		return
+	}
 	if len(os.Args) != 3 {
 		fmt.Fprintln(os.Stderr, "usage: flux-source GIT_FOLDER GIT_HTTP_BACKEND")
 		os.Exit(2)

@@ -11,7 +11,7 @@ import {
 } from '../../../cluster/index.ts';
 import type { FluxSource, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { serveArtifact } from '../../../installer/artifact/serve-artifact.ts';
-import { platformArtifact, pushArtifact } from '../../../installer/index.ts';
+import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
 import type { HandOffRun } from '../flux-controllers/run-hand-off.ts';
@@ -58,12 +58,9 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     const host = await startRegistry(opened);
     const source = { ...oci(host), secret: 'registry' };
     const rack = rackOf({ profile: 'full', with: ['haproxy'] }, source);
-    await pushArtifact(
-      platformArtifact(rack),
-      { ...source, login, prune: false },
-      openHttp,
-      new AbortController().signal,
-    );
+    const [wish, { signal }] = [{ ...source, login, prune: false }, new AbortController()];
+    await pushServiceCharts(rack, wish, openHttp, signal);
+    await pushArtifact(platformArtifact(rack), wish, openHttp, signal);
     await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'flux-system' } });
     await client.apply({
       ...{ apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/dockerconfigjson' },

@@ -52,6 +52,7 @@ function operator(
       Object.assign(world, real);
       return `${await runCli(['platform', 'push', ...flags], world)} ${world.said.out}${world.said.err}`;
     },
+    tags: async () => ((await (await get('tags/list')).json()) as { tags: string[] }).tags,
     /** What the tag holds, as tar reads it. */
     pushed: async () => {
       const { layers } = (await (await get('manifests/main')).json()) as { layers?: [{ digest: string }] };
@@ -65,7 +66,7 @@ function operator(
 describe('rackwright platform push, to a real registry', () => {
   it("brings the platform and the operator's own files, and nothing the second time", async () => {
     const long = `tenants/${'a'.repeat(60)}/${'b'.repeat(60)}/objects.yaml`;
-    const { push, pushed } = operator('racks/lab', {
+    const { push, pushed, tags } = operator('racks/lab', {
       [long]: 'a',
       '.git/config': 'b',
       'platform/old/objects.yaml': 'c',
@@ -74,6 +75,7 @@ describe('rackwright platform push, to a real registry', () => {
     expect(await pushed()).toEqual(expect.arrayContaining(['lab/platform/layers.yaml', `lab/${long}`]));
     expect((await pushed()).filter((path) => /git|old/.test(path))).toEqual([]);
     expect(await push('--from', 'fleet')).toMatch(/^0 .* unchanged/);
+    expect(await tags()).toContainEqual(expect.stringMatching(/^1\.0\.0-balancer-/));
   });
 
   it('takes nothing away unless it is told to', async () => {
@@ -110,7 +112,7 @@ describe('rackwright platform push, to a real registry', () => {
     opened.defer(() => giver.close());
     const host = await startRegistry(opened, { from: `http://127.0.0.1:${giver.local.port}/token` });
     expect(await operator('fleet', {}, { host }).push()).toMatch(/^0 .* pushed/);
-    expect(asked).toMatchObject([
+    expect(asked.slice(0, 1)).toMatchObject([
       { path: '/token?service=lab&scope=repository%3Afleet%3Apull', headers: { authorization } },
     ]);
   });

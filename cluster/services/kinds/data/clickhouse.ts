@@ -1,24 +1,26 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
+import { unquoted } from '../../chart/template-text.ts';
 import { claimOf, demandsOf, oneANode } from '../../pod-demands.ts';
 import { defineService, type ServiceOrder } from '../../service-kind.ts';
-import { amount, copies, processors } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { copies, processors, votingCopies } from '../../values/value-rule.ts';
 
-const version = '25.3';
+const images = { server: 'clickhouse/clickhouse-server:25.3', keeper: 'clickhouse/clickhouse-keeper:25.3' };
 
 export const clickhouse = defineService({
   id: 'clickhouse',
-  purpose: 'ClickHouse, one shard, with a keeper when it has copies',
+  purpose: 'ClickHouse, one shard, with its keepers',
   needs: ['clickhouse-operator', 'storage'],
   values: {
     replicas: copies(2),
+    keepers: votingCopies,
     size: amount('10Gi', '1Gi'),
     cpu: processors('1'),
     memory: amount('4Gi', '2Gi'),
   },
   objects: (order) => {
     const { name, namespace, values, facts } = order;
-    const replicas = Number(values.replicas);
-    const keepers = replicas > 1 ? Array.from({ length: facts.voters }, (_, index) => keeperHost(order, index)) : [];
+    const replicas = unquoted(values.replicas);
     const server: KubeObject = {
       apiVersion: 'clickhouse.altinity.com/v1',
       kind: 'ClickHouseInstallation',
@@ -31,17 +33,18 @@ export const clickhouse = defineService({
             'app/password': { valueFrom: { secretKeyRef: { name: passwordOf(name), key: 'password' } } },
             'app/networks/ip': '::/0',
           },
-          ...(keepers.length === 0 ? {} : { zookeeper: { nodes: keepers.map((host) => ({ host, port: 2181 })) } }),
+          zookeeper: { nodes: keeperNodes(order) },
         },
-        ...podsOf(name, 'clickhouse', `clickhouse/clickhouse-server:${version}`, values),
+        ...podsOf(name, 'clickhouse', images.server, values),
       },
     };
-    return keepers.length === 0 ? [server] : [server, keeperOf(order)];
+    return [server, keeperOf(order)];
   },
   ready: [
     { apiVersion: 'clickhouse.altinity.com/v1', kind: 'ClickHouseInstallation' },
     { apiVersion: 'clickhouse-keeper.altinity.com/v1', kind: 'ClickHouseKeeperInstallation' },
   ].map((kind) => ({ ...kind, field: 'status.status', is: 'Completed' })),
+  images: Object.values(images),
   access: ({ name }) => `at clickhouse-${name}:8123 and 9000, as app with the Secret ${passwordOf(name)}`,
   secret: ({ name }) => passwordOf(name),
 });
@@ -49,14 +52,14 @@ export const clickhouse = defineService({
 const passwordOf = (name: string) => `${name}-password`;
 
 /** Copies agree through it. */
-const keeperOf = ({ name, namespace, facts }: Pick<ServiceOrder, 'name' | 'namespace' | 'facts'>): KubeObject => ({
+const keeperOf = ({ name, namespace, values, facts }: ServiceOrder<'keepers'>): KubeObject => ({
   apiVersion: 'clickhouse-keeper.altinity.com/v1',
   kind: 'ClickHouseKeeperInstallation',
   metadata: { name: `${name}-keeper`, namespace },
   spec: {
     namespaceDomainPattern: `%s.svc.${facts.dnsDomain}`,
-    configuration: { clusters: [{ name: 'all', layout: { replicasCount: facts.voters } }] },
-    ...podsOf(`${name}-keeper`, 'clickhouse-keeper', `clickhouse/clickhouse-keeper:${version}`, {
+    configuration: { clusters: [{ name: 'all', layout: { replicasCount: unquoted(values.keepers) } }] },
+    ...podsOf(`${name}-keeper`, 'clickhouse-keeper', images.keeper, {
       cpu: '100m',
       memory: '512Mi',
       size: '1Gi',
@@ -65,8 +68,10 @@ const keeperOf = ({ name, namespace, facts }: Pick<ServiceOrder, 'name' | 'names
 });
 
 /** The operator gives each keeper a Service of its own. */
-const keeperHost = ({ name, namespace, facts }: Pick<ServiceOrder, 'name' | 'namespace' | 'facts'>, index: number) =>
-  `chk-${name}-keeper-all-0-${index}.${namespace}.svc.${facts.dnsDomain}`;
+function keeperNodes({ name, namespace, facts }: ServiceOrder<'keepers'>) {
+  const host = `chk-${name}-keeper-all-0-{{ . }}.${namespace}.svc.${facts.dnsDomain}`;
+  return unquoted(`[{{ range until (int .Values.keepers) }}{ host: ${host}, port: 2181 }, {{ end }}]`);
+}
 
 /** Servers and keepers are described in the same words. */
 function podsOf(name: string, container: string, image: string, wish: Record<'cpu' | 'memory' | 'size', string>) {

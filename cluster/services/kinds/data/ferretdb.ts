@@ -1,7 +1,9 @@
-import { ferretdbObjects } from '../../../catalog/ferretdb/ferretdb-objects.ts';
-import { demandsOf, volumeClass } from '../../pod-demands.ts';
+import { ferretdbImages, ferretdbObjects } from '../../../catalog/ferretdb/ferretdb-objects.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { demandsOf, hasCopies } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, processors } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { copies, processors, volumesFor } from '../../values/value-rule.ts';
 
 export const ferretdb = defineService({
   id: 'ferretdb',
@@ -10,19 +12,22 @@ export const ferretdb = defineService({
   values: {
     replicas: copies(2),
     size: amount('10Gi', '1Gi'),
+    volumes: volumesFor('replicas'),
     cpu: processors('500m'),
     memory: amount('1Gi', '512Mi'),
   },
   objects: ({ name, namespace, values }) => {
-    const replicas = Number(values.replicas);
+    const replicas = unquoted(values.replicas);
     return ferretdbObjects({
       name,
       namespace,
       replicas,
-      storage: { size: values.size, storageClass: volumeClass(replicas) },
+      hasCopies,
+      storage: { size: values.size, storageClass: values.volumes },
       resources: demandsOf(values),
     });
   },
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
+  images: Object.values(ferretdbImages),
   access: ({ name }) => `at ${name}:27017, with the Secret ${name}-db-superuser`,
 });

@@ -1,6 +1,8 @@
-import { demandsOf, oneANode, volumeClass } from '../../pod-demands.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { demandsOf, oneANode } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, processors, votingCopies } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { processors, volumesFor, votingCopies } from '../../values/value-rule.ts';
 
 export const kafka = defineService({
   id: 'kafka',
@@ -9,12 +11,14 @@ export const kafka = defineService({
   values: {
     replicas: votingCopies,
     size: amount('10Gi', '1Gi'),
+    volumes: volumesFor('replicas'),
     cpu: processors('500m'),
     memory: amount('2Gi', '1Gi'),
   },
   objects: ({ name, namespace, values }) => {
-    const replicas = Number(values.replicas);
-    const copied = Math.min(3, replicas);
+    const replicas = unquoted(values.replicas);
+    const copied = unquoted('{{ min 3 .Values.replicas }}');
+    const inStep = unquoted('{{ min 2 .Values.replicas }}');
     const cluster = { 'strimzi.io/cluster': name };
     return [
       {
@@ -32,8 +36,8 @@ export const kafka = defineService({
               'default.replication.factor': copied,
               'offsets.topic.replication.factor': copied,
               'transaction.state.log.replication.factor': copied,
-              'transaction.state.log.min.isr': Math.ceil(copied / 2),
-              'min.insync.replicas': Math.ceil(copied / 2),
+              'transaction.state.log.min.isr': inStep,
+              'min.insync.replicas': inStep,
             },
           },
           entityOperator: { topicOperator: {}, userOperator: {} },
@@ -54,7 +58,7 @@ export const kafka = defineService({
                 id: 0,
                 type: 'persistent-claim',
                 size: values.size,
-                class: volumeClass(replicas),
+                class: values.volumes,
                 deleteClaim: false,
                 kraftMetadata: 'shared',
               },

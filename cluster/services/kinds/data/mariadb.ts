@@ -1,9 +1,13 @@
-import { demandsOf, volumeClass } from '../../pod-demands.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { demandsOf, hasCopies } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, processors } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { copies, processors, volumesFor } from '../../values/value-rule.ts';
 
 /** The operator makes the Secret when it is not there. */
 const passwordIn = (name: string) => ({ name, key: 'password', generate: true });
+
+const image = 'docker-registry1.mariadb.com/library/mariadb:11.8.2';
 
 export const mariadb = defineService({
   id: 'mariadb',
@@ -12,11 +16,12 @@ export const mariadb = defineService({
   values: {
     replicas: copies(2),
     size: amount('10Gi', '1Gi'),
+    volumes: volumesFor('replicas'),
     cpu: processors('500m'),
     memory: amount('1Gi', '256Mi'),
   },
   objects: ({ name, namespace, values }) => {
-    const replicas = Number(values.replicas);
+    const replicas = unquoted(values.replicas);
     return [
       {
         apiVersion: 'k8s.mariadb.com/v1alpha1',
@@ -24,12 +29,14 @@ export const mariadb = defineService({
         metadata: { name, namespace },
         spec: {
           replicas,
-          ...(replicas > 1 ? { replication: { enabled: true }, replicasAllowEvenNumber: true } : {}),
+          image,
+          replication: { enabled: hasCopies },
+          replicasAllowEvenNumber: true,
           rootPasswordSecretKeyRef: passwordIn(`${name}-root`),
           database: 'app',
           username: 'app',
           passwordSecretKeyRef: passwordIn(`${name}-app`),
-          storage: { size: values.size, storageClassName: volumeClass(replicas) },
+          storage: { size: values.size, storageClassName: values.volumes },
           resources: demandsOf(values),
           affinity: { antiAffinityEnabled: true },
         },
@@ -37,6 +44,7 @@ export const mariadb = defineService({
     ];
   },
   ready: [{ apiVersion: 'k8s.mariadb.com/v1alpha1', kind: 'MariaDB', condition: 'Ready' }],
+  images: [image],
   access: ({ name, values }) =>
     `at ${name}${values.replicas === '1' ? '' : '-primary'}:3306, as app with the Secret ${name}-app`,
 });

@@ -1,8 +1,10 @@
-import { natsChart } from '../../../catalog/nats/nats.ts';
+import { nats as component, natsChart } from '../../../catalog/nats/nats.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
-import { demandsOf } from '../../pod-demands.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { demandsOf, hasCopies } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, processors, votingCopies } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { processors, votingCopies } from '../../values/value-rule.ts';
 
 export const nats = defineService({
   id: 'nats',
@@ -14,13 +16,13 @@ export const nats = defineService({
     cpu: processors('100m'),
     memory: amount('512Mi', '128Mi'),
   },
-  objects: ({ name, namespace, values, facts, mirror }) => {
-    const replicas = Number(values.replicas);
+  objects: ({ name, namespace, values, facts }) => {
+    const replicas = unquoted(values.replicas);
     const settings = {
       fullnameOverride: name,
       config: {
         cluster: {
-          enabled: replicas > 1,
+          enabled: hasCopies,
           replicas,
           routeURLs: { useFQDN: true, k8sClusterDomain: facts.dnsDomain },
         },
@@ -34,8 +36,10 @@ export const nats = defineService({
       natsBox: { enabled: false },
     };
     // Release and source lie beside those of the platform, where the login of the mirror is.
-    const release = { id: `${namespace}.${name}`, releaseName: name, namespace: { name: namespace } };
-    return chartObjects(release, natsChart, settings, mirror);
+    const release = { id: `${namespace}.${name}`, releaseName: `server-${name}`, namespace: { name: namespace } };
+    return chartObjects(release, natsChart, settings, facts.mirror);
   },
+  images: component.images,
+  charts: [natsChart],
   access: ({ name }) => `at ${name}:4222`,
 });

@@ -1,6 +1,11 @@
-import { demandsOf, volumeClass } from '../../pod-demands.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { demandsOf, hasCopies } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, processors } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { copies, processors, volumesFor } from '../../values/value-rule.ts';
+
+/** Another major version here would upgrade every database that runs: that takes a value. */
+const image = 'ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie';
 
 export const postgres = defineService({
   id: 'postgres',
@@ -9,11 +14,12 @@ export const postgres = defineService({
   values: {
     replicas: copies(2),
     size: amount('10Gi', '1Gi'),
+    volumes: volumesFor('replicas'),
     cpu: processors('500m'),
     memory: amount('1Gi', '256Mi'),
   },
   objects: ({ name, namespace, values }) => {
-    const instances = Number(values.replicas);
+    const instances = unquoted(values.replicas);
     return [
       {
         apiVersion: 'postgresql.cnpg.io/v1',
@@ -21,15 +27,17 @@ export const postgres = defineService({
         metadata: { name, namespace },
         spec: {
           instances,
-          storage: { size: values.size, storageClass: volumeClass(instances) },
+          imageName: image,
+          storage: { size: values.size, storageClass: values.volumes },
           resources: demandsOf(values),
           affinity: { podAntiAffinityType: 'required' },
           // The budget of a single copy lets no node be drained, ever.
-          enablePDB: instances > 1,
+          enablePDB: hasCopies,
         },
       },
     ];
   },
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
+  images: [image],
   access: ({ name }) => `at ${name}-rw:5432, with the Secret ${name}-app`,
 });

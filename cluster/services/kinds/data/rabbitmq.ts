@@ -1,6 +1,10 @@
+import { unquoted } from '../../chart/template-text.ts';
 import { demandsOf, oneANode } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, processors, votingCopies } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { processors, votingCopies } from '../../values/value-rule.ts';
+
+const image = 'rabbitmq:4.2-management';
 
 export const rabbitmq = defineService({
   id: 'rabbitmq',
@@ -18,8 +22,8 @@ export const rabbitmq = defineService({
       kind: 'RabbitmqCluster',
       metadata: { name, namespace },
       spec: {
-        replicas: Number(values.replicas),
-        image: 'rabbitmq:4.2-management',
+        replicas: unquoted(values.replicas),
+        image,
         // It copies only the queues that ask for it.
         persistence: { storage: values.size, storageClassName: 'replicated' },
         resources: demandsOf(values),
@@ -28,5 +32,6 @@ export const rabbitmq = defineService({
     },
   ],
   ready: [{ apiVersion: 'rabbitmq.com/v1beta1', kind: 'RabbitmqCluster', condition: 'AllReplicasReady' }],
+  images: [image],
   access: ({ name }) => `at ${name}:5672, with the Secret ${name}-default-user`,
 });

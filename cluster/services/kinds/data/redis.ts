@@ -1,6 +1,10 @@
-import { claimOf, demandsOf, volumeClass } from '../../pod-demands.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { claimOf, demandsOf } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, processors } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { copies, processors, volumesFor, votingCopies } from '../../values/value-rule.ts';
+
+const image = 'redis:6.2.6-alpine';
 
 export const redis = defineService({
   id: 'redis',
@@ -8,27 +12,34 @@ export const redis = defineService({
   needs: ['redis-operator', 'storage'],
   values: {
     replicas: copies(2),
+    sentinels: votingCopies,
     size: amount('1Gi', '1Gi'),
+    volumes: volumesFor('replicas'),
     cpu: processors('100m'),
     memory: amount('256Mi', '64Mi'),
   },
-  objects: ({ name, namespace, values, facts }) => {
-    const replicas = Number(values.replicas);
+  objects: ({ name, namespace, values }) => {
+    const replicas = unquoted(values.replicas);
     return [
       {
         apiVersion: 'databases.spotahome.com/v1',
         kind: 'RedisFailover',
         metadata: { name, namespace },
         spec: {
-          sentinel: { replicas: facts.voters, resources: demandsOf({ cpu: '50m', memory: '64Mi' }) },
+          sentinel: {
+            image,
+            replicas: unquoted(values.sentinels),
+            resources: demandsOf({ cpu: '50m', memory: '64Mi' }),
+          },
           redis: {
+            image,
             replicas,
             resources: demandsOf(values),
             storage: {
               keepAfterDeletion: true,
               persistentVolumeClaim: {
                 metadata: { name: 'data' },
-                spec: claimOf(values.size, volumeClass(replicas)),
+                spec: claimOf(values.size, values.volumes),
               },
             },
           },
@@ -42,6 +53,7 @@ export const redis = defineService({
     { apiVersion: 'apps/v1', kind: 'StatefulSet', name: `rfr-${name}`, namespace },
     { apiVersion: 'apps/v1', kind: 'Deployment', name: `rfs-${name}`, namespace },
   ],
+  images: [image],
   access: ({ name }) => `at rfs-${name}:26379, whose sentinels name the master, with the Secret ${passwordOf(name)}`,
   secret: ({ name }) => passwordOf(name),
 });

@@ -1,15 +1,12 @@
-import type { PlatformFacts } from '../../../catalog/platform-facts.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
-import { clusterSubnets } from './cluster-subnets.ts';
+import { unquoted } from '../../chart/template-text.ts';
 
 interface ControlPlane {
   /** Of the cluster, too. */
   readonly name: string;
   readonly namespace: string;
-  readonly version: string;
-  readonly replicas: number;
+  readonly values: Readonly<Record<'replicas' | 'podSubnet' | 'serviceSubnet', string>>;
   readonly dataStore: string;
-  readonly facts: PlatformFacts;
 }
 
 const controlPlane = { apiVersion: 'controlplane.cluster.x-k8s.io/v1alpha1', kind: 'KamajiControlPlane' };
@@ -22,8 +19,8 @@ export const controlPlanePods = (name: string) => ({ 'kamaji.clastix.io/name': n
 
 /** A cluster whose control plane runs as pods here, with an address of its own. */
 export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
-  const { name, namespace, version, replicas, dataStore, facts } = wish;
-  const [pods, services] = clusterSubnets(facts);
+  const { name, namespace, values, dataStore } = wish;
+  const { podSubnet: pods, serviceSubnet: services } = values;
   const metadata = { name, namespace };
   return [
     {
@@ -40,9 +37,9 @@ export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
       ...controlPlane,
       metadata,
       spec: {
-        replicas,
+        replicas: unquoted(values.replicas),
         // Its own form, without the v.
-        version: version.slice(1),
+        version: '{{ trimPrefix "v" .Values.version }}',
         dataStoreName: dataStore,
         addons: { coreDNS: {}, kubeProxy: {}, konnectivity: {} },
         apiServer: { resources: { requests: { cpu: '100m', memory: '512Mi' } } },

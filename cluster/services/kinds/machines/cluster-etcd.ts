@@ -1,13 +1,25 @@
 import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
-import { demandsOf, oneANode, volumeClass } from '../../pod-demands.ts';
+import { unquoted } from '../../chart/template-text.ts';
+import { demandsOf, oneANode } from '../../pod-demands.ts';
+import type { ServiceChart, ServiceOrder } from '../../service-kind.ts';
+import { volumesFor, votingCopies } from '../../values/value-rule.ts';
 
 const etcd = { apiVersion: 'etcd-operator.cozystack.io/v1alpha2', kind: 'EtcdCluster' };
 
-export const etcdReady = { ...etcd, condition: 'Available' };
+const version = '3.6.11';
 
-/** An etcd for one cluster, which speaks only to whoever has a certificate of its own authority. */
-export function etcdObjects(name: string, namespace: string, replicas: number): readonly KubeObject[] {
+export const clusterEtcd: ServiceChart<'members' | 'volumes'> = {
+  id: 'etcd',
+  purpose: 'the etcd of a Kubernetes cluster',
+  values: { members: votingCopies, volumes: volumesFor('members') },
+  objects: etcdObjects,
+  ready: [{ ...etcd, condition: 'Available' }],
+  images: [`quay.io/coreos/etcd:v${version}`],
+};
+
+/** It speaks only to whoever has a certificate of its own authority. */
+function etcdObjects({ name, namespace, values }: ServiceOrder<'members' | 'volumes'>): readonly KubeObject[] {
   const authority = authorityOf(name);
   const issuer = { name: authority, kind: 'Issuer' };
   return [
@@ -35,9 +47,9 @@ export function etcdObjects(name: string, namespace: string, replicas: number): 
       ...etcd,
       metadata: { name, namespace },
       spec: {
-        version: '3.6.11',
-        replicas,
-        storage: { size: '4Gi', storageClassName: volumeClass(replicas) },
+        version,
+        replicas: unquoted(values.members),
+        storage: { size: '4Gi', storageClassName: values.volumes },
         resources: demandsOf({ cpu: '100m', memory: '512Mi' }),
         affinity: oneANode({ 'etcd-operator.cozystack.io/cluster': name }),
         tls: {

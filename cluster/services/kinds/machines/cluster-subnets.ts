@@ -1,5 +1,6 @@
 import { type Ipv4Subnet, parseIpv4Subnet, subnetsOverlap } from '../../../../core/values/ipv4.ts';
 import type { PlatformFacts } from '../../../catalog/platform-facts.ts';
+import { oneOf, type ValueRule } from '../../values/value-rule.ts';
 
 /** For pods and for Services. */
 type Subnets = readonly [pods: string, services: string];
@@ -10,14 +11,24 @@ const others: readonly Subnets[] = [
   ['192.168.0.0/17', '192.168.128.0/17'],
 ];
 
+/** The one for pods or for Services. It is a value so that a cluster keeps it, whatever changes around it. */
+export const subnetRule = (which: 0 | 1): ValueRule =>
+  oneOf(
+    (facts) => clusterSubnets(facts)[which],
+    (facts) => freeSubnets(facts).map((pair) => pair[which]),
+  );
+
 /** Subnets for a cluster inside of this one: its machines and its API have addresses here, which none of its own may hide. */
-export function clusterSubnets(facts: PlatformFacts): Subnets {
+export const clusterSubnets = (facts: PlatformFacts): Subnets => freeSubnets(facts)[0] ?? usual;
+
+function freeSubnets(facts: PlatformFacts): readonly Subnets[] {
   const { podSubnet, serviceSubnet, controlPlanes, serviceAddresses } = facts;
   const addresses = [...controlPlanes, ...serviceAddresses.flatMap((range) => range.split('-'))];
   const taken = parsed([podSubnet, serviceSubnet, ...addresses.map((address) => `${address}/32`)]);
   const isFree = (subnets: Subnets) =>
     parsed(subnets).every((one) => taken.every((other) => !subnetsOverlap(one, other)));
-  return [usual, ...others].find(isFree) ?? usual;
+  const free = [usual, ...others].filter(isFree);
+  return free.length > 0 ? free : [usual];
 }
 
 const parsed = (texts: readonly string[]): readonly Ipv4Subnet[] =>

@@ -1,11 +1,12 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
+import { unquoted } from '../../chart/template-text.ts';
 
 interface Workers {
   /** Of their cluster; theirs is the same. */
   readonly name: string;
   readonly namespace: string;
   readonly version: string;
-  readonly count: number;
+  readonly count: string;
   /** An instance type of KubeVirt. */
   readonly type: string;
   readonly disk: string;
@@ -14,14 +15,18 @@ interface Workers {
 const infrastructure = 'infrastructure.cluster.x-k8s.io/v1alpha1';
 const bootstrap = 'bootstrap.cluster.x-k8s.io/v1beta1';
 
+export const workerImage = (version: string): string => `quay.io/capk/ubuntu-2404-container-disk:${version}`;
+
 /** Virtual machines that join a cluster, and are replaced when they are lost or their node is drained. */
 export function workerObjects({ name, namespace, version, count, type, disk }: Workers): readonly KubeObject[] {
   const metadata = { name, namespace };
+  // A template cannot change: for other machines there is another one.
+  const template = `${name}-{{ cat .Values.version .Values.type .Values.disk | sha256sum | trunc 6 }}`;
   return [
     {
       apiVersion: infrastructure,
       kind: 'KubevirtMachineTemplate',
-      metadata,
+      metadata: { name: template, namespace },
       spec: {
         template: {
           spec: {
@@ -43,14 +48,14 @@ export function workerObjects({ name, namespace, version, count, type, disk }: W
       metadata,
       spec: {
         clusterName: name,
-        replicas: count,
+        replicas: unquoted(count),
         selector: {},
         template: {
           spec: {
             clusterName: name,
             version,
             bootstrap: { configRef: { apiVersion: bootstrap, kind: 'KubeadmConfigTemplate', name } },
-            infrastructureRef: { apiVersion: infrastructure, kind: 'KubevirtMachineTemplate', name },
+            infrastructureRef: { apiVersion: infrastructure, kind: 'KubevirtMachineTemplate', name: template },
           },
         },
       },
@@ -80,7 +85,7 @@ const virtualMachine = (version: string, type: string, disk: string) => ({
       spec: {
         // The machine below pulls the image, from its mirrors where it has some.
         source: {
-          registry: { url: `docker://quay.io/capk/ubuntu-2404-container-disk:${version}`, pullMethod: 'node' },
+          registry: { url: `docker://${workerImage(version)}`, pullMethod: 'node' },
         },
         storage: { storageClassName: 'replicated', resources: { requests: { storage: disk } } },
       },

@@ -1,5 +1,7 @@
+import { unquoted } from '../../chart/template-text.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, matching } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { matching } from '../../values/value-rule.ts';
 
 const blank = 'blank';
 
@@ -9,7 +11,7 @@ export const disk = defineService({
   needs: ['kubevirt-cdi', 'storage'],
   values: {
     size: amount('20Gi', '1Gi'),
-    image: matching(/^(blank|https?:\/\/[^\s"'\\]+)$/, `the address of an image, or ${blank}`, blank),
+    image: matching(/^(blank|https?:\/\/[\w.~:/?#@!$&()*+,;=%[\]-]+)$/, `the address of an image, or ${blank}`, blank),
   },
   objects: ({ name, namespace, values }) => [
     {
@@ -17,7 +19,9 @@ export const disk = defineService({
       kind: 'DataVolume',
       metadata: { name, namespace },
       spec: {
-        source: values.image === blank ? { blank: {} } : { http: { url: values.image } },
+        source: unquoted(
+          `{{ if eq .Values.image "${blank}" }}{ blank: {} }{{ else }}{ http: { url: '${values.image}' } }{{ end }}`,
+        ),
         storage: { storageClassName: 'replicated', resources: { requests: { storage: values.size } } },
       },
     },

@@ -1,4 +1,4 @@
-import { oneOf } from '../../value-rule.ts';
+import { oneOf } from '../../values/value-rule.ts';
 
 const sizes = ['nano', 'micro', 'small', 'medium', 'large', 'xlarge', '2xlarge', '4xlarge', '8xlarge'];
 

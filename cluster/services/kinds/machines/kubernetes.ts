@@ -1,11 +1,13 @@
-import { ciliumChart } from '../../../catalog/cilium/cilium.ts';
+import { cilium, ciliumChart } from '../../../catalog/cilium/cilium.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { openToWorld } from '../../outside-access.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, matching, oneOf } from '../../value-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { copies, oneOf } from '../../values/value-rule.ts';
 import { controlPlaneObjects, controlPlanePods, controlPlaneReady } from './cluster-control-plane.ts';
-import { dataStoreFor, etcdObjects, etcdReady } from './cluster-etcd.ts';
-import { workerObjects } from './cluster-workers.ts';
+import { clusterEtcd, dataStoreFor } from './cluster-etcd.ts';
+import { subnetRule } from './cluster-subnets.ts';
+import { workerImage, workerObjects } from './cluster-workers.ts';
 import { instanceType } from './instance-type.ts';
 
 /** Those that workers have an image of. */
@@ -22,18 +24,17 @@ export const kubernetes = defineService({
     ),
     replicas: copies(2),
     workers: {
-      ...matching(/^[1-9]\d?$/, 'a number of virtual machines from 1 to 99'),
+      allowed: () => 'a number of virtual machines from 1 to 99',
+      schema: () => ({ type: 'integer', minimum: 1, maximum: 99 }),
       standard: ({ replicas }) => String(replicas(2)),
     },
     type: instanceType,
     disk: amount('20Gi', '20Gi'),
+    podSubnet: subnetRule(0),
+    serviceSubnet: subnetRule(1),
   },
-  first: {
-    id: 'etcd',
-    objects: ({ name, namespace, facts }) => etcdObjects(etcdOf(name), namespace, facts.voters),
-    ready: [etcdReady],
-  },
-  objects: ({ name, namespace, values, facts, mirror }) => {
+  first: clusterEtcd,
+  objects: ({ name, namespace, values, facts }) => {
     const { version, type, disk } = values;
     // It is in no namespace, and has to differ from those of other tenants.
     const dataStore = `${namespace}.${name}`;
@@ -45,18 +46,28 @@ export const kubernetes = defineService({
     };
     return [
       dataStoreFor(dataStore, etcdOf(name), namespace),
-      ...controlPlaneObjects({ name, namespace, version, replicas: Number(values.replicas), dataStore, facts }),
-      ...workerObjects({ name, namespace, version, count: Number(values.workers), type, disk }),
-      ...chartObjects(network, ciliumChart, networkValues, mirror),
-      openToWorld({ name, namespace, pods: controlPlanePods(name), port: 6443, protocols: ['TCP'] }),
+      ...controlPlaneObjects({ name, namespace, values, dataStore }),
+      ...workerObjects({ name, namespace, version, count: values.workers, type, disk }),
+      ...chartObjects(network, ciliumChart, networkValues, facts.mirror),
+      openToWorld({ name, namespace, pods: controlPlanePods(name), port: '6443', protocols: ['TCP'] }),
     ];
   },
   ready: [controlPlaneReady],
   minutes: 30,
+  images: [
+    ...cilium.images,
+    ...versions.flatMap((version) => [
+      workerImage(version),
+      ...['apiserver', 'controller-manager', 'scheduler', 'proxy'].map(
+        (part) => `registry.k8s.io/kube-${part}:${version}`,
+      ),
+    ]),
+  ],
+  charts: [ciliumChart],
   access: ({ name }) => `by kubectl, with the kubeconfig in the Secret ${kubeconfigOf(name)}`,
 });
 
-const etcdOf = (name: string) => `${name}-etcd`;
+const etcdOf = (name: string) => `${clusterEtcd.id}-${name}`;
 
 /** Cluster API calls it so. */
 const kubeconfigOf = (name: string) => `${name}-kubeconfig`;

@@ -1,5 +1,5 @@
 import { defineService } from '../../service-kind.ts';
-import { matching } from '../../value-rule.ts';
+import { matching } from '../../values/value-rule.ts';
 import { instanceType } from './instance-type.ts';
 
 export const vm = defineService({

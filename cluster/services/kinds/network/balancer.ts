@@ -1,9 +1,10 @@
 import { haproxy } from '../../../catalog/haproxy/haproxy.ts';
-import { port, targets } from '../../address-rule.ts';
 import { atOutsideAddress } from '../../outside-access.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, mebibytes, processors } from '../../value-rule.ts';
-import { fullName, proxyObjects, proxyPort } from './proxy-objects.ts';
+import { port, targets } from '../../values/address-rule.ts';
+import { amount, mebibytesOf } from '../../values/amount.ts';
+import { copies, processors } from '../../values/value-rule.ts';
+import { fullAddress, proxyObjects, proxyPort } from './proxy-objects.ts';
 
 export const balancer = defineService({
   id: 'balancer',
@@ -17,14 +18,10 @@ export const balancer = defineService({
     memory: amount('256Mi', '64Mi'),
   },
   objects: ({ name, namespace, values, facts }) => {
-    const servers = values.targets.split(',').map((target, index) => {
-      const [host = '', at] = target.split(':');
-      return `  server target-${index + 1} ${fullName(host, namespace, facts.dnsDomain)}:${at}`;
-    });
     const settings = [
       'global',
       // Of itself it makes room for as many as there may be open files, which are far too many here. Each takes up to 34 KiB.
-      `  maxconn ${mebibytes(values.memory) * 16}`,
+      `  maxconn {{ mul 16 ${mebibytesOf('memory')} }}`,
       'resolvers cluster',
       '  parse-resolv-conf',
       'defaults',
@@ -39,7 +36,9 @@ export const balancer = defineService({
       '  balance leastconn',
       // It begins without the targets that have no address yet.
       '  default-server check resolvers cluster init-addr last,libc,none',
-      ...servers,
+      '{{- range $index, $target := splitList "," .Values.targets }}',
+      `  server target-{{ add1 $index }} ${fullAddress('$target', facts.dnsDomain)}`,
+      '{{- end }}',
       '',
     ].join('\n');
     const image = haproxy.images.join();
@@ -53,5 +52,6 @@ export const balancer = defineService({
       user: 65_534,
     });
   },
+  images: haproxy.images,
   access: (order) => `${atOutsideAddress(order)}, port ${order.values.port}`,
 });

@@ -1,9 +1,10 @@
-import { port, webServer } from '../../address-rule.ts';
 import { atOutsideAddress } from '../../outside-access.ts';
 import { claimOf } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, copies, mebibytes, processors } from '../../value-rule.ts';
-import { fullName, proxyObjects, proxyPort } from './proxy-objects.ts';
+import { port, webServer } from '../../values/address-rule.ts';
+import { amount, mebibytesOf } from '../../values/amount.ts';
+import { copies, processors } from '../../values/value-rule.ts';
+import { fullAddress, proxyObjects, proxyPort } from './proxy-objects.ts';
 
 const image = 'docker.io/library/nginx:1.30.8-alpine';
 
@@ -20,15 +21,14 @@ export const httpCache = defineService({
     memory: amount('256Mi', '128Mi'),
   },
   objects: ({ name, namespace, values, facts }) => {
-    const [scheme, host = '', ...at] = values.origin.split(/:\/\/|:/);
-    const origin = `${scheme}://${[fullName(host, namespace, facts.dnsDomain), ...at].join(':')}`;
+    const origin = fullAddress('.Values.origin', facts.dnsDomain);
     return proxyObjects({
       name,
       namespace,
       values,
       image,
       command: ['nginx', '-g', 'daemon off;', '-c'],
-      settings: settingsFor(origin, Math.floor(mebibytes(values.size) * 0.8), facts.dnsDomain),
+      settings: settingsFor(origin, `{{ div (mul 4 ${mebibytesOf('size')}) 5 }}`, facts.dnsDomain),
       user: 101,
       volume: {
         path: '/cache',
@@ -37,11 +37,12 @@ export const httpCache = defineService({
       },
     });
   },
+  images: [image],
   access: (order) => `${atOutsideAddress(order)}, port ${order.values.port}`,
 });
 
 /** Room is left on the volume for what has just come and is not counted yet. */
-const settingsFor = (origin: string, keptMebibytes: number, dnsDomain: string) => `worker_processes 2;
+const settingsFor = (origin: string, keptMebibytes: string, dnsDomain: string) => `worker_processes 2;
 pid /cache/nginx.pid;
 error_log /dev/stderr warn;
 events { worker_connections 4096; }

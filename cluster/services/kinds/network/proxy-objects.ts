@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
+import { unquoted } from '../../chart/template-text.ts';
 import { outsideAddress } from '../../outside-access.ts';
 import { demandsOf, oneANode } from '../../pod-demands.ts';
 
@@ -23,7 +24,7 @@ const settingsMark = 'rackwright.dev/settings';
 /** Copies of a proxy on nodes of their own, behind an address for the outside. */
 export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
   const { name, namespace, values, image, command, settings, user, volume } = proxy;
-  const replicas = Number(values.replicas);
+  const replicas = unquoted(values.replicas);
   const pods = { 'app.kubernetes.io/name': name };
   const mounts = [
     { name: 'settings', mountPath: '/settings', readOnly: true },
@@ -70,9 +71,8 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
         },
       },
     },
-    ...outsideAddress({ name, namespace, pods, port: proxyPort, protocols: ['TCP'] }, Number(values.port)),
-    // The budget of a single copy lets no node be drained, ever.
-    ...(replicas > 1 ? [disruptionBudget(name, namespace, pods)] : []),
+    ...outsideAddress({ name, namespace, pods, port: String(proxyPort), protocols: ['TCP'] }, values.port),
+    disruptionBudget(name, namespace, pods),
   ];
 }
 
@@ -83,6 +83,6 @@ const disruptionBudget = (name: string, namespace: string, matchLabels: object):
   spec: { maxUnavailable: 1, selector: { matchLabels } },
 });
 
-/** A name without a dot is one of a Service beside the proxy; proxies ask DNS for full names only. */
-export const fullName = (host: string, namespace: string, dnsDomain: string): string =>
-  host.includes('.') ? host : `${host}.${namespace}.svc.${dnsDomain}`;
+/** In a template: an address whose name has no dot is one of a Service beside the proxy; proxies ask DNS for full names only. */
+export const fullAddress = (address: string, dnsDomain: string): string =>
+  `{{ regexReplaceAll "^(https?://)?([^.:/]+)(:[0-9]+)?$" ${address} (print "$1$2." $.Release.Namespace ".svc.${dnsDomain}$3") }}`;

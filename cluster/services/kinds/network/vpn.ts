@@ -1,9 +1,10 @@
 import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
-import { host, port } from '../../address-rule.ts';
 import { outsideAddress } from '../../outside-access.ts';
 import { claimOf, demandsOf } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount, processors } from '../../value-rule.ts';
+import { host, port } from '../../values/address-rule.ts';
+import { amount } from '../../values/amount.ts';
+import { processors } from '../../values/value-rule.ts';
 
 const image = 'quay.io/outline/shadowbox:v1.12.3';
 const state = '/root/shadowbox/persisted-state';
@@ -20,9 +21,9 @@ export const vpn = defineService({
   },
   objects: ({ name, namespace, values }) => {
     const pods = { 'app.kubernetes.io/name': name };
-    const [certificate, number] = [`${name}-api`, Number(values.port)];
+    const certificate = `${name}-api`;
     const data = { name: 'data', mountPath: state };
-    const settings = { hostname: values.host, portForNewAccessKeys: number, metricsEnabled: false };
+    const settings = `{"hostname":"${values.host}","portForNewAccessKeys":${values.port},"metricsEnabled":false}`;
     return [
       {
         apiVersion: 'cert-manager.io/v1',
@@ -51,7 +52,7 @@ export const vpn = defineService({
                   image,
                   // Only the first time: later it writes there itself. Without a port it would take any, which no Service knows.
                   command: ['sh', '-c', 'test -e "$0" || echo "$1" > "$0"'],
-                  args: [`${state}/shadowbox_server_config.json`, JSON.stringify(settings)],
+                  args: [`${state}/shadowbox_server_config.json`, settings],
                   volumeMounts: [data],
                 },
               ],
@@ -80,9 +81,10 @@ export const vpn = defineService({
           volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claimOf('1Gi', 'replicated') }],
         },
       },
-      ...outsideAddress({ name, namespace, pods, port: number, protocols: ['TCP', 'UDP'] }),
+      ...outsideAddress({ name, namespace, pods, port: values.port, protocols: ['TCP', 'UDP'] }),
     ];
   },
+  images: [image],
   access: ({ name, namespace, values }) =>
     `at ${values.host}:${values.port} by Outline clients; \`kubectl -n ${namespace} exec ${name}-0 -- sh -c 'curl -sk -X POST https://localhost:8081/$SB_API_PREFIX/access-keys'\` makes a key for one`,
   secret: ({ name }) => passwordOf(name),

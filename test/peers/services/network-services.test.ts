@@ -1,13 +1,14 @@
-import { describe, expect, it } from 'vitest';
-import { parseAllDocuments } from 'yaml';
-import { rackWith } from '../../../../test/catalog/rack-with.ts';
-import { dig, digList, digText, type KubeObject } from '../../../kube/kube-object.ts';
-import { orderService } from '../../order-service.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { dig, digList, digText } from '../../../cluster/index.ts';
+import { buildHelm } from './build-helm.ts';
+import { fullRack, order, renderReleases } from './render-releases.ts';
 
-function order(kind: string, values: Readonly<Record<string, string>>) {
-  const wish = { kind, name: 'front', tenant: 'shop', values: new Map(Object.entries(values)) };
-  const text = orderService(wish, rackWith({})).files.find(({ path }) => path.endsWith('objects.yaml'))?.text ?? '';
-  const objects = parseAllDocuments(text).map((one) => one.toJS() as KubeObject);
+beforeAll(async () => {
+  await buildHelm();
+});
+
+async function rendered(kind: string, values: Readonly<Record<string, string>>) {
+  const objects = await renderReleases(order(kind, values), fullRack);
   const find = (wanted: string) => objects.find((one) => one.kind === wanted);
   const workload = find('Deployment') ?? find('StatefulSet');
   const settings = digText(workload, 'spec', 'template', 'metadata', 'annotations', 'rackwright.dev/settings') ?? '';
@@ -19,8 +20,8 @@ describe('what the outside reaches', () => {
     ['balancer', { targets: '203.0.113.7:443' }, '443', ['TCP']],
     ['http-cache', { origin: 'https://www.example.org' }, '80', ['TCP']],
     ['vpn', { host: 'vpn.example.org' }, '443', ['TCP', 'UDP']],
-  ])('%s is let in exactly where its pods answer', (kind, values, port, protocols) => {
-    const { find, workload } = order(kind, values);
+  ])('%s is let in exactly where its pods answer', async (kind, values, port, protocols) => {
+    const { find, workload } = await rendered(kind, values);
     const ports = digList(find('Service'), 'spec', 'ports');
     expect(ports.map((one) => [String(dig(one, 'port')), dig(one, 'protocol')])).toEqual(
       protocols.map((protocol) => [port, protocol]),
@@ -36,8 +37,8 @@ describe('what the outside reaches', () => {
 });
 
 describe('a balancer', () => {
-  it('finds a Service of its tenant by a name without a dot', () => {
-    const { settings } = order('balancer', { targets: 'web:8443,www.example.org:443' });
+  it('finds a Service of its tenant by a name without a dot', async () => {
+    const { settings } = await rendered('balancer', { targets: 'web:8443,www.example.org:443' });
     expect(settings).toContain('server target-1 web.tenant-shop.svc.cluster.local:8443\n');
     expect(settings).toContain('server target-2 www.example.org:443\n');
   });
@@ -49,8 +50,8 @@ describe('a balancer', () => {
 });
 
 describe('an HTTP cache', () => {
-  it('keeps less than its volume has room for', () => {
-    const { settings } = order('http-cache', { origin: 'http://web:8080', size: '10Gi' });
+  it('keeps less than its volume has room for', async () => {
+    const { settings } = await rendered('http-cache', { origin: 'http://web:8080', size: '10Gi' });
     expect(settings).toContain('max_size=8192m');
     expect(settings).toContain('set $origin http://web.tenant-shop.svc.cluster.local:8080;');
   });

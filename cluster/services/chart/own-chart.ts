@@ -1,0 +1,44 @@
+import { createHash } from 'node:crypto';
+import type { PlatformFacts } from '../../catalog/platform-facts.ts';
+import { type TreeFile, treeFile } from '../../delivery/tree-file.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import type { ServiceChart } from '../service-kind.ts';
+import { standardValues, valuesSchema } from '../values/values-schema.ts';
+import { templateText } from './template-text.ts';
+
+/** A Helm chart of ours, made for one rack. */
+export interface OwnChart {
+  readonly name: string;
+  /** Follows from the files: Flux takes a chart anew exactly when it has changed. */
+  readonly version: string;
+  /** In a folder of its name. */
+  readonly files: readonly TreeFile[];
+}
+
+export function ownChart(chart: ServiceChart, facts: PlatformFacts): OwnChart {
+  const { id: name, purpose: description } = chart;
+  const values = Object.fromEntries(Object.keys(chart.values).map((key) => [key, `{{ .Values.${key} }}`]));
+  const objects = chart.objects({
+    name: '{{ $.Release.Name }}',
+    namespace: '{{ $.Release.Namespace }}',
+    values,
+    facts,
+  });
+  const files = [
+    treeFile(`${name}/values.yaml`, [], [standardValues(chart.values, facts)]),
+    { path: `${name}/values.schema.json`, text: `${JSON.stringify(valuesSchema(chart.values, facts), null, 2)}\n` },
+    { path: `${name}/templates/objects.yaml`, text: templateText(objects.map(kept)) },
+  ];
+  const hash = createHash('sha256')
+    .update(JSON.stringify([description, files]))
+    .digest('hex');
+  const version = `1.0.0-${name}-${hash.slice(0, 12)}`;
+  const about = treeFile(`${name}/Chart.yaml`, [], [{ apiVersion: 'v2', name, description, version }]);
+  return { name, version, files: [about, ...files] };
+}
+
+/** A release that is renamed or deleted is uninstalled, and a database would go with it. */
+const kept = (object: KubeObject): KubeObject => ({
+  ...object,
+  metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, 'helm.sh/resource-policy': 'keep' } },
+});

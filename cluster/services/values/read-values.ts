@@ -1,0 +1,21 @@
+import type { PlatformFacts } from '../../catalog/platform-facts.ts';
+import type { OrderProblem } from '../../delivery/order-unfit.ts';
+import type { ValueRule } from './value-rule.ts';
+import { fitsSchema } from './value-schema.ts';
+
+/** Each value as it was typed, or its standard, and what does not keep its rule. */
+export function readValues(
+  rules: Readonly<Record<string, ValueRule>>,
+  typed: ReadonlyMap<string, string>,
+  facts: PlatformFacts,
+) {
+  const problems: OrderProblem[] = [];
+  const values: Record<string, string> = {};
+  for (const [key, { standard, allowed, schema, withSingle }] of Object.entries(rules)) {
+    const only = withSingle !== undefined && values[withSingle.of] === '1' ? withSingle.is : undefined;
+    const text = typed.get(key) ?? only ?? standard?.(facts);
+    if (text !== undefined && text === (only ?? text) && fitsSchema(text, schema(facts))) values[key] = text;
+    else problems.push({ at: `--set ${key}`, message: `must be ${allowed(facts)}` });
+  }
+  return { values, problems };
+}

@@ -1,0 +1,38 @@
+import type { PlatformFacts } from '../../catalog/platform-facts.ts';
+import { readValues } from './read-values.ts';
+import type { ValueRule } from './value-rule.ts';
+import { typedValue } from './value-schema.ts';
+
+type Rules = Readonly<Record<string, ValueRule>>;
+
+/** `values.schema.json` of a chart. */
+export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
+  const all = Object.entries(rules);
+  const together = all.flatMap(([key, { withSingle }]) =>
+    withSingle === undefined
+      ? []
+      : {
+          anyOf: [
+            { properties: { [withSingle.of]: { minimum: 2 } } },
+            { properties: { [key]: { const: withSingle.is } } },
+          ],
+        },
+  );
+  return {
+    type: 'object',
+    additionalProperties: false,
+    required: Object.keys(rules),
+    properties: Object.fromEntries(
+      all.map(([key, { allowed, schema }]) => [key, { description: allowed(facts), ...schema(facts) }]),
+    ),
+    ...(together.length === 0 ? {} : { allOf: together }),
+  };
+}
+
+/** Its `values.yaml`. */
+export const standardValues = (rules: Rules, facts: PlatformFacts): object =>
+  Object.fromEntries(
+    Object.entries(readValues(rules, new Map(), facts).values).flatMap(([key, text]) =>
+      rules[key] === undefined ? [] : [[key, typedValue(text, rules[key].schema(facts))] as const],
+    ),
+  );

@@ -1,0 +1,18 @@
+import { serviceCharts } from '../../cluster/index.ts';
+import type { OpenHttp } from '../../core/ports.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { encodeArtifact } from './encode-artifact.ts';
+import { type PushWish, pushArtifact } from './push-artifact.ts';
+
+/** Each chart of a service, beside the platform, with its version as its tag. Nothing follows such a tag before a platform names it. */
+export async function pushServiceCharts(
+  spec: RackSpec,
+  wish: PushWish,
+  openHttp: OpenHttp,
+  signal: AbortSignal,
+): Promise<void> {
+  for (const { version: tag, files } of serviceCharts(spec)) {
+    const chart = encodeArtifact(new Map(files.map(({ path, text }) => [path, Buffer.from(text)])));
+    await pushArtifact(chart, { ...wish, tag }, openHttp, signal);
+  }
+}

@@ -1,0 +1,93 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { dig, digList, digText, type KubeObject, platformArtifacts, referenceTo } from '../../../cluster/index.ts';
+import { everyOrder } from '../../catalog/every-order.ts';
+import { rackWith } from '../../catalog/rack-with.ts';
+import { buildHelm } from './build-helm.ts';
+import { fullRack, order, renderEveryOrder, renderReleases } from './render-releases.ts';
+
+beforeAll(async () => {
+  await buildHelm();
+});
+
+const of = (objects: readonly KubeObject[], kind: string) => objects.filter((one) => one.kind === kind);
+
+describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (nodes) => {
+  const rack = rackWith({ profile: 'full' }, nodes);
+  let objects: readonly KubeObject[];
+  beforeAll(async () => {
+    objects = await renderEveryOrder(rack);
+  });
+
+  it('makes all that its Kustomization waits for, but for what the operator of Redis makes', () => {
+    const made = [...objects, ...everyOrder(rack)].map((one) => JSON.stringify(referenceTo(one)));
+    const watched = everyOrder(rack).flatMap((one) => digList(one, 'spec', 'healthChecks'));
+    const others = watched.filter((one) => !made.includes(JSON.stringify(one)));
+    expect(others.map((one) => digText(one, 'name')?.slice(0, 9))).toEqual(['rfr-redis', 'rfs-redis']);
+    expect(watched).toEqual(expect.arrayContaining(of(objects, 'Cluster').map(referenceTo)));
+  });
+
+  it('names only images that `platform images` lists', () => {
+    const named = JSON.stringify(objects).match(/(?<="image(Name)?":"|docker:\/\/)[^"]+/g) ?? [];
+    const listed = platformArtifacts(rack, []).map(({ reference }) => reference);
+    expect(named.filter((image) => !listed.includes(image))).toEqual([]);
+    expect(named.length).toBeGreaterThan(10);
+  });
+
+  it('is kept when its release is uninstalled', () => {
+    expect(objects.filter(({ metadata }) => metadata.annotations?.['helm.sh/resource-policy'] !== 'keep')).toEqual([]);
+  });
+
+  it('has names that still fit with what Flux and the operators put around them', () => {
+    for (const { kind, metadata } of objects) {
+      expect([kind, metadata.name, metadata.name.length <= 63]).toEqual([kind, metadata.name, true]);
+    }
+    expect(of(objects, 'Cluster').every(({ metadata }) => metadata.name.length <= 50)).toBe(true);
+    const keepers = digList(of(objects, 'ClickHouseInstallation')[0], 'spec', 'configuration', 'zookeeper', 'nodes');
+    // The StatefulSet has the same name, and 11 more characters in a label.
+    for (const keeper of keepers) expect(digText(keeper, 'host')?.split('.')[0]?.length).toBeLessThanOrEqual(52);
+    expect(keepers).toHaveLength(nodes < 3 ? 1 : 3);
+  });
+
+  it('has no more copies than there are nodes for them', () => {
+    const counts = objects.flatMap((one) => ['replicas', 'instances'].map((key) => dig(one, 'spec', key)));
+    const asked = counts.filter((count) => typeof count === 'number');
+    expect(Math.max(...asked)).toBe(Math.min(3, nodes));
+  });
+});
+
+describe('the schema of a chart', () => {
+  it.each<[string, string, Record<string, string | number>]>([
+    ['postgres', 'more copies than nodes', { replicas: 4 }],
+    ['postgres', 'a single copy on the disk of one node', { volumes: 'local', replicas: 1 }],
+    ['postgres', 'a size without a unit', { size: 20 }],
+    ['postgres', 'a value that it does not have', { sise: '20Gi' }],
+    ['clickhouse', 'too little memory to start', { memory: '2047Mi' }],
+    ['kafka', 'an even number of voters', { replicas: 2 }],
+    ['redis', 'no processor', { cpu: 0 }],
+    ['vm', 'a type that there is not', { type: 'u1.huge' }],
+    ['vm', 'a second line', { key: 'ssh-rsa AAAA\nruncmd: [id]' }],
+    ['disk', 'the end of a text', { image: "https://a/'}" }],
+    ['vpn', 'a port that there is not', { port: 65_536 }],
+    ['balancer', 'settings among its targets', { targets: 'web:443 backup' }],
+  ])('of %s refuses %s, in Helm as in the command', async (kind, _, values) => {
+    const [key = ''] = Object.keys(values);
+    await expect(renderReleases(order(kind), fullRack, values)).rejects.toThrow(new RegExp(`of the schema[^]*${key}`));
+    const typed = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)]));
+    expect(() => order(kind, typed)).toThrow(`--set ${key}`);
+  });
+});
+
+describe('strange names', () => {
+  it.each(['null', 'true', 'e1'])('such as %s stay texts', async (name) => {
+    const objects = await renderReleases(order('vpn', { host: name }, name), fullRack);
+    expect(of(objects, 'Service')[0]?.metadata.name).toBe(`vpn-${name}`);
+    expect(JSON.stringify(objects)).toContain(`{"name":"SB_PUBLIC_IP","value":"${name}"}`);
+  });
+
+  it('in the address of an image reach the disk as they are', async () => {
+    const image = 'https://[2001:db8::1]/a,b.img?c=%20&d=*#e';
+    expect(await renderReleases(order('disk', { image }), fullRack)).toMatchObject([
+      { spec: { source: { http: { url: image } } } },
+    ]);
+  });
+});

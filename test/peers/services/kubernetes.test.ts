@@ -1,0 +1,59 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { dig, digList, digText, type KubeObject } from '../../../cluster/index.ts';
+import { buildHelm } from './build-helm.ts';
+import { fullRack, order, renderReleases } from './render-releases.ts';
+
+beforeAll(async () => {
+  await buildHelm();
+});
+
+async function orderedWith(values: Readonly<Record<string, string>>) {
+  const flux = order('kubernetes', values);
+  return {
+    flux,
+    first: await renderReleases(flux.slice(0, -1), fullRack),
+    own: await renderReleases(flux.slice(-1), fullRack),
+  };
+}
+
+const find = (objects: readonly KubeObject[], kind: string) => objects.find((one) => one.kind === kind);
+
+describe('a cluster of a tenant', () => {
+  it('is only applied once its etcd has made the Secrets that Kamaji wants to see', async () => {
+    const { flux, first, own } = await orderedWith({});
+    const [before, after] = flux;
+    expect(digList(after, 'spec', 'dependsOn')).toContainEqual({ name: before?.metadata.name });
+    expect(digText(before, 'spec', 'path')).toMatch(/\/first$/);
+
+    const etcd = find(first, 'EtcdCluster')?.metadata.name ?? '';
+    const made = [digText(find(first, 'Certificate'), 'spec', 'secretName'), `${etcd}-operator-client-tls`];
+    const named = JSON.stringify(find(own, 'DataStore')).matchAll(/"secretReference":\{"name":"([^"]+)"/g);
+    expect(new Set([...named].map(([, name]) => name))).toEqual(new Set(made));
+    expect(dig(find(own, 'DataStore'), 'spec', 'endpoints')).toEqual([`${etcd}-client.tenant-shop.svc:2379`]);
+  });
+
+  it('has workers of the version of its control plane', async () => {
+    const { own } = await orderedWith({ version: 'v1.33.5', workers: '7' });
+    expect(digText(find(own, 'KamajiControlPlane'), 'spec', 'version')).toBe('1.33.5');
+    const workers = find(own, 'MachineDeployment');
+    expect([dig(workers, 'spec', 'replicas'), digText(workers, 'spec', 'template', 'spec', 'version')]).toEqual([
+      7,
+      'v1.33.5',
+    ]);
+    expect(JSON.stringify(find(own, 'KubevirtMachineTemplate'))).toContain('container-disk:v1.33.5"');
+  });
+
+  it('has another template for other workers, because one cannot change', async () => {
+    const [small, large] = [await orderedWith({}), await orderedWith({ type: 'u1.large' })];
+    const name = find(large.own, 'KubevirtMachineTemplate')?.metadata.name;
+    expect(name).not.toBe(find(small.own, 'KubevirtMachineTemplate')?.metadata.name);
+    expect(find(large.own, 'MachineDeployment')).toHaveProperty('spec.template.spec.infrastructureRef.name', name);
+  });
+
+  it('gets its network from Flux here, by its own kubeconfig', async () => {
+    const release = find((await orderedWith({})).own, 'HelmRelease');
+    expect(release?.metadata.namespace).toBe('tenant-shop');
+    expect(dig(release, 'spec', 'kubeConfig')).toEqual({ secretRef: { name: 'kubernetes-prod-kubeconfig' } });
+    expect(dig(release, 'spec', 'chartRef', 'namespace')).toBe('flux-system');
+  });
+});
