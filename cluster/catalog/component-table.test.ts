@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { platformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { catalog } from './catalog.ts';
 import type { Component } from './component.ts';
+import { flux } from './flux/flux.ts';
 import { selectComponents } from './select-components.ts';
 
 const page = new URL('../../docs/platform.md', import.meta.url);
@@ -22,7 +23,7 @@ const rowOf = (one: Component) => {
     (chart ?? manifest)?.version ?? '',
     license,
     needs.join(', '),
-    smallestProfile(one) ?? 'by `with`',
+    one === flux ? 'always' : (smallestProfile(one) ?? 'by `with`'),
     one.isKept ? 'stays' : 'goes',
   ];
 };
@@ -31,7 +32,7 @@ it('is in docs/platform.md as the catalog has it', async () => {
   const rows = [
     ['component', 'what it is for', 'version', 'licence', 'needs', 'from profile', 'when left out later'],
     ['---', '---', '---', '---', '---', '---', '---'],
-    ...catalog.map(rowOf),
+    ...[flux, ...catalog].map(rowOf),
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
   const text = readFileSync(page, 'utf8').replace(

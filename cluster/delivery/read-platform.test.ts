@@ -62,6 +62,12 @@ describe('readPlatform', () => {
     expect(new Set(states.map(({ state }) => state))).toEqual(new Set(['ready']));
   });
 
+  it('is not ready while Flux does not run, whatever its objects said last', async () => {
+    const stopped = { ...well('apps/v1', 'Deployment', 'flux'), status: { replicas: 1, updatedReplicas: 1 } };
+    const [worst] = await readPlatform(rackWith({}), { ...cluster(() => true), list: async () => [stopped] });
+    expect(worst).toMatchObject({ id: 'flux', state: 'busy' });
+  });
+
   it('says that a layer was never committed', async () => {
     const [worst] = await readPlatform(
       rackWith({}),

@@ -1,4 +1,5 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { readStoppedFlux } from '../catalog/flux/read-stopped-flux.ts';
 import { isCozystack } from '../cozystack/cozystack-package.ts';
 import { readCozystack } from '../cozystack/read-cozystack.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
@@ -20,5 +21,6 @@ export async function readPlatform(
   // Without a source there is nothing but what `up` has applied.
   const layers = isFollowed ? platformLayers(spec) : layersWithoutVolumes(platformLayers(spec));
   const read = layers.map(async (one) => [one.id, await readLayer(one, client, { isFollowed }, signal)] as const);
-  return judgePlatform(layers, new Map(await Promise.all(read)));
+  const states = judgePlatform(layers, new Map(await Promise.all(read)));
+  return [...(await readStoppedFlux(client, signal)), ...states];
 }

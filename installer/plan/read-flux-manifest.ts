@@ -1,4 +1,12 @@
-import { arrangeFlux, isCozystack, type KubeObject, parseManifests, platformLayers } from '../../cluster/index.ts';
+import {
+  arrangeFlux,
+  flux,
+  fluxLacks,
+  isCozystack,
+  type KubeObject,
+  parseManifests,
+  platformLayers,
+} from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
@@ -21,9 +29,17 @@ const otherManifest = defineFault<{ path: string; isOfCozystack: boolean }>('ins
     'With platform.profile: cozystack, flux.manifest names cozystack-operator-talos.yaml of its release; with any other, install.yaml of Flux.',
 });
 
+const fluxUnfit = defineFault<{ path: string; why: string }>('installer/flux-unfit-for-platform', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ path, why }) => `${path} cannot install the platform: ${why}`,
+  state: () => 'Nothing was started.',
+  remedy: () => `Put ${flux.manifest.url} in its place.`,
+});
+
 /**
  * What brings Flux, as it is to be applied on this cluster. Faults: `installer/manifest-of-other-profile`,
- * `installer/flux-manifest-missing`, `kube/not-a-manifest`.
+ * `installer/flux-manifest-missing`, `installer/flux-unfit-for-platform`, `kube/not-a-manifest`.
  */
 export async function readFluxManifest(
   { spec, path }: { spec: RackSpec; path: string },
@@ -37,5 +53,8 @@ export async function readFluxManifest(
   );
   if (isOfCozystack !== isCozystack(spec)) throw otherManifest({ path, isOfCozystack });
   if (isOfCozystack) return objects;
-  return arrangeFlux(objects, { ...spec.cluster, hasPlatform: platformLayers(spec).length > 0 });
+  const hasPlatform = platformLayers(spec).length > 0;
+  const why = hasPlatform ? fluxLacks(objects) : undefined;
+  if (why !== undefined) throw fluxUnfit({ path, why });
+  return arrangeFlux(objects, { ...spec.cluster, hasPlatform });
 }

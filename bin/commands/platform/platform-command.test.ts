@@ -43,3 +43,13 @@ it('does not take the installer of Cozystack for Flux', async () => {
   expect(await runCli(['platform', 'images'], world)).toBe(4);
   expect(world.said.err).toContain('is the installer of Cozystack');
 });
+
+it.each([
+  ['v2.7.5', 'it is of Flux v2.7.5'],
+  ['v2.10.0', 'it has no kustomize-controller'],
+])('refuses the source-controller of Flux %s alone, for %s', async (version, why) => {
+  const metadata = { name: 'source-controller', labels: { 'app.kubernetes.io/version': version } };
+  const world = await worldWith(JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata }));
+  expect(await runCli(['platform', 'images'], world)).toBe(4);
+  expect(world.said.err.replaceAll(/\s+/g, ' ')).toContain(why);
+});

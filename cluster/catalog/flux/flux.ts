@@ -1,0 +1,28 @@
+import { fluxNamespace } from '../../flux/flux-objects.ts';
+import type { Component } from '../component.ts';
+
+const version = 'v2.9.4';
+
+/** It applies all others, so it is no layer and in no list to choose from: `up` applies the copy of its manifest that the rack file names. */
+export const flux = {
+  id: 'flux',
+  title: 'Flux CD',
+  purpose: 'installs all others, and keeps them as they are written',
+  license: 'Apache-2.0',
+  note: '`up` applies the file that `flux.manifest` names, of 2.8 or newer. It cannot be left out.',
+  manifest: { url: `https://github.com/fluxcd/flux2/releases/download/${version}/install.yaml`, version },
+  namespace: { name: fluxNamespace, privileged: true },
+  watches: ['source', 'kustomize', 'helm'].map((name) => ({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    name: `${name}-controller`,
+    namespace: fluxNamespace,
+  })),
+  images: [
+    'ghcr.io/fluxcd/helm-controller:v1.6.3',
+    'ghcr.io/fluxcd/kustomize-controller:v1.9.4',
+    'ghcr.io/fluxcd/notification-controller:v1.9.3',
+    'ghcr.io/fluxcd/source-controller:v1.9.4',
+  ],
+  isKept: true,
+} satisfies Component;
