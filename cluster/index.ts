@@ -4,6 +4,8 @@ export { fluxLacks } from './catalog/flux/flux-lacks.ts';
 export { nodeNeeds } from './catalog/node-needs.ts';
 export { type PlatformProblem, selectComponents } from './catalog/select-components.ts';
 export { storageProblems } from './catalog/storage/storage-problems.ts';
+export { chartMediaType } from './charts/chart-sources.ts';
+export { type Pins, pinsOf, withPinnedImages } from './charts/pins.ts';
 export { cozystackPackage, isCozystack } from './cozystack/cozystack-package.ts';
 export { cozystackProblems } from './cozystack/cozystack-problems.ts';
 export { type LayerState, renderWait } from './delivery/judge-platform.ts';

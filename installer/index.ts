@@ -1,5 +1,6 @@
 /** The installer room: from a rack file and the machines that come up to a running cluster. */
 
+export { pinArtifacts } from './artifact/pin-artifacts.ts';
 export { platformArtifact } from './artifact/platform-artifact.ts';
 export { pushArtifact } from './artifact/push-artifact.ts';
 export { pushServiceCharts } from './artifact/push-service-charts.ts';

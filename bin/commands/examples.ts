@@ -61,6 +61,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'platform push': ['platform push', 'platform push lab.yaml --from ../fleet/lab'],
   'platform diff': ['platform diff', 'platform diff lab.yaml -o json'],
   'platform status': ['platform status', 'platform status lab.yaml -w'],
+  'platform pin': ['platform pin', 'platform pin lab.yaml'],
   'platform images': ['platform images', 'platform images -o name > images.txt'],
   'tenant new': [
     'tenant new shop --cpu 8 --memory 32Gi --out ../fleet/lab',

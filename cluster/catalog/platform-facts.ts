@@ -2,6 +2,7 @@ import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { usualPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { type Pins, pinsOf } from '../charts/pins.ts';
 
 /** The pools of one name. */
 export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
@@ -29,6 +30,7 @@ export interface PlatformFacts {
   readonly serviceAddresses: readonly string[];
   /** Where charts come from when they do not come from the internet. */
   readonly mirror: PlatformSettings['source'];
+  readonly pins: Pins;
   /** Whether a component is in the platform, too. */
   readonly has: (component: string) => boolean;
   /** So many replicas as are wished, or as many as there are nodes for them. */
@@ -74,6 +76,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     copies: spec.storage?.replicas ?? 3,
     serviceAddresses: platform?.serviceAddresses ?? [],
     mirror: platform?.source,
+    pins: pinsOf(spec),
     has: (component) => ids.has(component),
     replicas: (wished) => Math.max(1, Math.min(wished, nodes)),
     voters: nodes < 3 ? 1 : 3,

@@ -1,10 +1,18 @@
-import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import type { Chart } from '../catalog/component.ts';
+import type { PlatformFacts } from '../catalog/platform-facts.ts';
 import { fluxNamespace } from '../flux/flux-objects.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 
+export const chartMediaType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
+
+export type Origins = Pick<PlatformFacts, 'mirror' | 'pins'>;
+
+/** Where a chart is fetched: at its home, or in the mirror. */
+export const chartReference = ({ repository, name, version }: Chart, mirror?: Origins['mirror']): string =>
+  `${mirror?.charts ?? repository}/${name}:${version}`;
+
 /** The objects by which Flux fetches a chart, all called `id`, and the kind of the one that a release names. */
-export function chartSources(id: string, chart: Chart, mirror: PlatformSettings['source']) {
+export function chartSources(id: string, chart: Chart, { mirror, pins }: Origins) {
   const { repository, name, version, folder } = chart;
   const source = (kind: string, spec: object): KubeObject => ({
     apiVersion: 'source.toolkit.fluxcd.io/v1',
@@ -14,10 +22,11 @@ export function chartSources(id: string, chart: Chart, mirror: PlatformSettings[
   });
   const registry = mirror?.charts ?? repository;
   if (registry.startsWith('oci://')) {
+    const digest = pins.get(chartReference(chart, mirror));
     const inRegistry = source('OCIRepository', {
       url: `${registry}/${name}`,
-      ref: { tag: version.replaceAll('+', '_') },
-      layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
+      ref: { tag: version.replaceAll('+', '_'), ...(digest === undefined ? {} : { digest }) },
+      layerSelector: { mediaType: chartMediaType, operation: 'copy' },
       ...(mirror?.insecure ? { insecure: true } : {}),
       ...(mirror?.caSecret === undefined ? {} : { certSecretRef: { name: mirror.caSecret } }),
       ...(mirror?.secret === undefined ? {} : { secretRef: { name: mirror.secret } }),

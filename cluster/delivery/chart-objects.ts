@@ -1,12 +1,10 @@
-import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import type { Chart, Component, HelmValues } from '../catalog/component.ts';
-import { chartSources } from '../charts/chart-sources.ts';
+import { chartSources, type Origins } from '../charts/chart-sources.ts';
+import { pinnedImages } from '../charts/pins.ts';
 import { fluxNamespace } from '../flux/flux-objects.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 
-type Mirror = PlatformSettings['source'];
-
-interface Released extends Pick<Component, 'id' | 'namespace' | 'minutes'> {
+interface Released extends Pick<Component, 'id' | 'namespace' | 'minutes' | 'images'> {
   /** What Helm calls it; `id` when left out. */
   readonly releaseName?: string;
   /** A cluster other than this one: the Secret with its kubeconfig, and the namespace of that, in which the release has to lie. */
@@ -17,12 +15,13 @@ interface Released extends Pick<Component, 'id' | 'namespace' | 'minutes'> {
  * The source and the release of a chart, for Flux 2.8 and newer. A release that fails is tried again as it is: nothing is
  * uninstalled in between.
  */
-export function chartObjects(component: Released, chart: Chart, values: HelmValues, mirror: Mirror): KubeObject[] {
+export function chartObjects(component: Released, chart: Chart, values: HelmValues, origins: Origins): KubeObject[] {
   const { id, releaseName = id, namespace, minutes = 10, within } = component;
   const target = namespace?.name ?? fluxNamespace;
   const crds = chart.skipsDefinitions ? 'Skip' : 'CreateReplace';
   const retry = { strategy: { name: 'RetryOnFailure', retryInterval: '30s' }, crds };
-  const { kind, sources } = chartSources(id, chart, mirror);
+  const { kind, sources } = chartSources(id, chart, origins);
+  const images = pinnedImages(component.images, origins.pins);
   return [
     ...sources,
     {
@@ -41,6 +40,7 @@ export function chartObjects(component: Released, chart: Chart, values: HelmValu
         install: retry,
         upgrade: retry,
         values,
+        ...(images.length === 0 ? {} : { postRenderers: [{ kustomize: { images } }] }),
       },
     },
   ];

@@ -3,6 +3,7 @@ import type { Component, HelmValues, Manifest, ObjectReference } from '../catalo
 import { platformFacts } from '../catalog/platform-facts.ts';
 import type { ReadyRule } from '../catalog/ready-rule.ts';
 import { needsOf, selectComponents } from '../catalog/select-components.ts';
+import { withPinnedImages } from '../charts/pins.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { chartObjects } from './chart-objects.ts';
 import { mergeValues } from './merge-values.ts';
@@ -24,7 +25,7 @@ export interface Layer {
 export function platformLayers(spec: RackSpec): readonly Layer[] {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);
   const facts = platformFacts(spec, components);
-  const configs = new Map(components.map((one) => [one.id, one.config?.(facts) ?? []]));
+  const configs = new Map(components.map((one) => [one.id, withPinnedImages(one.config?.(facts) ?? [], facts.pins)]));
   /** The last layer of a component: with it, the component is ready. */
   const lastOf = (id: string) => ((configs.get(id) ?? []).length > 0 ? `${id}-config` : id);
   return components.flatMap((component): Layer[] => {
@@ -35,8 +36,8 @@ export function platformLayers(spec: RackSpec): readonly Layer[] {
       component,
       objects: [
         ...namespaceOf(component),
-        ...(chart === undefined ? [] : chartObjects(component, chart, values, spec.platform?.source)),
-        ...(component.objects?.(facts) ?? []),
+        ...(chart === undefined ? [] : chartObjects(component, chart, values, facts)),
+        ...withPinnedImages(component.objects?.(facts) ?? [], facts.pins),
       ],
       ...(manifest === undefined ? {} : { manifest }),
       needs: needsOf(component, components).map(lastOf),

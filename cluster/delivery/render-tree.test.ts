@@ -4,6 +4,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { problemsOf } from '../../test/catalog/definition-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
+import { ferretdbImages } from '../catalog/ferretdb/ferretdb-objects.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
 import { renderTree } from './render-tree.ts';
 
@@ -74,6 +75,17 @@ describe('renderTree', () => {
       ['drbd storage', '3'],
       ['drbd storage', '3'],
     ]);
+  });
+
+  it('has a pinned image by its digest in objects of ours and in the charts of services', () => {
+    const [image, digest] = [ferretdbImages.database, `sha256:${'a'.repeat(64)}`];
+    const tree = renderTree(rackWith({ profile: 'full', pins: { file: 'pins.yaml', digests: { [image]: digest } } }));
+    const pinned = tree.filter(({ text }) => text.includes(`${image}@${digest}`));
+    expect(pinned.map(({ path }) => path)).toEqual([
+      'platform/ferretdb/objects.yaml',
+      'platform/charts/ferretdb/templates/objects.yaml',
+    ]);
+    expect(pinned[1]?.text).toContain('instances: {{ .Values.replicas }}');
   });
 
   describe('with a mirror', () => {

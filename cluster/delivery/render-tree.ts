@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Component } from '../catalog/component.ts';
+import { pinnedImages, pinsOf } from '../charts/pins.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { chartsFolder, serviceChartSource, serviceCharts } from '../services/chart/service-charts.ts';
 import { layerKustomization } from './layer-kustomization.ts';
@@ -28,7 +29,7 @@ export function renderTree(spec: RackSpec): readonly TreeFile[] {
       remarks,
       layers.map((layer) => kustomizationOf(layer, spec)),
     ),
-    ...layers.flatMap((layer) => layerFiles(layer, spec.platform?.source?.manifests)),
+    ...layers.flatMap((layer) => layerFiles(layer, spec)),
     ...(charts.length === 0 ? [] : [treeFile('platform/charts.yaml', remarks, sources)]),
     ...charts.flatMap(({ files }) => files).map(({ path, text }) => ({ path: `${chartsFolder}/${path}`, text })),
   ];
@@ -40,17 +41,23 @@ export function kustomizationOf(layer: Layer, spec: RackSpec): KubeObject {
   return layerKustomization(layer, pathOf(`platform/${layer.id}`), kind);
 }
 
-function layerFiles({ id, component, objects, manifest }: Layer, mirror: string | undefined): TreeFile[] {
+function layerFiles({ id, component, objects, manifest }: Layer, spec: RackSpec): TreeFile[] {
+  const mirror = spec.platform?.source?.manifests;
   const resources = [
     ...(objects.length === 0 ? [] : ['objects.yaml']),
     ...(manifest === undefined ? [] : [mirror === undefined ? manifest.url : `${mirror}/${manifestName(component)}`]),
   ];
-  const { patches = [], ...changes } = manifest?.changes ?? {};
+  const { patches = [], images: renamed = [] } = manifest?.changes ?? {};
+  const images = manifest === undefined ? [] : [...renamed, ...pinnedImages(component.images, pinsOf(spec))];
   const ownPatches = manifest === undefined || component.namespace === undefined ? [] : [patchOf(component.namespace)];
   const all = [...patches, ...(component.chart === undefined ? ownPatches : [])];
   return [
     treeFile(`platform/${id}/kustomization.yaml`, remarks, [
-      { ...listOfResources(resources), ...changes, ...(all.length === 0 ? {} : { patches: all }) },
+      {
+        ...listOfResources(resources),
+        ...(images.length === 0 ? {} : { images }),
+        ...(all.length === 0 ? {} : { patches: all }),
+      },
     ]),
     ...(objects.length === 0 ? [] : [treeFile(`platform/${id}/objects.yaml`, remarks, objects)]),
   ];

@@ -5,7 +5,7 @@ import { parseChallenge, parseToken } from './registry-challenge.ts';
 
 export const registryRefused = defineFault<{ url: string; why: string }>('installer/registry-refused', {
   kind: 'operator',
-  title: ({ url, why }) => `The push to ${url} has failed: ${why}`,
+  title: ({ url, why }) => `${url} does not do what it is asked: ${why}`,
   state: () => 'The tag names a whole artifact or none; Flux sees no half of one.',
   remedy: () =>
     'See that RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD name somebody who may push there, and push again.',
@@ -33,10 +33,7 @@ export function connectRegistry(
   const [host, ...repository] = url.replace(/^oci:\/\/|\/$/g, '').split('/');
   const server = host === 'docker.io' ? 'registry-1.docker.io' : host;
   const base = new URL(`${insecure ? 'http' : 'https'}://${server ?? ''}/v2/${repository.join('/')}/`);
-  const basic =
-    login === undefined
-      ? {}
-      : { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
+  const basic = basicAccess(login);
   let access = {};
 
   const send = async (call: HttpDownloadCall, to: URL, more: object) => {
@@ -71,3 +68,9 @@ export function connectRegistry(
     throw registryRefused({ url, why: `${call.method} ${to.pathname} is answered with ${status} ${words}`.trim() });
   };
 }
+
+/** The header that carries a login. */
+export const basicAccess = (login: RegistryPlace['login']): Record<string, string> =>
+  login === undefined
+    ? {}
+    : { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };

@@ -1,33 +1,88 @@
 import { buffer } from 'node:stream/consumers';
 import { load } from 'js-yaml';
-import { type Artifact, digList, digText } from '../../cluster/index.ts';
+import { type Artifact, chartMediaType, digList, digText } from '../../cluster/index.ts';
 import type { AskHttp, OpenHttp } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { probeImage } from '../checks/probes/probe-image.ts';
+import { anyManifest, probeImage } from '../checks/probes/probe-image.ts';
+import { basicAccess, connectRegistry, type RegistryPlace } from './connect-registry.ts';
 import { digestOf } from './encode-artifact.ts';
 
-/**
- * The digest that something has now: by its registry or the mirror of that, by the index of its Helm repository, or by its
- * content. `undefined` where nobody answers, and for what lies in git.
- */
-export async function resolveDigest(
-  { kind, reference }: Artifact,
-  registries: RackSpec['registries'],
-  { askHttp, openHttp }: { readonly askHttp: AskHttp; readonly openHttp: OpenHttp },
+export interface DigestSite {
+  readonly spec: RackSpec;
+  /** Goes to the host of `platform.source.charts` alone. */
+  readonly login?: RegistryPlace['login'];
+  readonly askHttp: AskHttp;
+  readonly openHttp: OpenHttp;
+}
+
+/** `packed`: of a chart in a registry, the digest of its file, which is the one that its project tells. */
+export type Resolved = { readonly digest: string; readonly packed?: string | undefined } | { readonly why: string };
+
+/** The digest that something has now: by its registry, by the index of its Helm repository, or by its content. Never rejects. */
+export function resolveDigest(
+  { kind, from }: Pick<Artifact, 'kind' | 'from'>,
+  site: DigestSite,
   signal: AbortSignal,
-): Promise<string | undefined> {
-  if (kind === 'image' || reference.startsWith('oci://')) {
-    const found = await probeImage(reference.replace('oci://', ''), registries, askHttp, signal);
-    return found.kind === 'there' ? found.digest : undefined;
-  }
-  const read = (url: string, digestIn: (bytes: Buffer) => string | undefined) =>
-    openHttp({ method: 'GET', url }, signal)
-      .then(async ({ status, body }) => (status === 200 ? digestIn(await buffer(body)) : undefined))
-      .catch(() => undefined);
-  if (kind !== 'chart') return /\.ya?ml$/.test(reference) ? read(reference, digestOf) : undefined;
-  const [, repository = '', name = '', version] = /^(.*)\/([^/]+):([^:]+)$/.exec(reference) ?? [];
-  return read(`${repository}/index.yaml`, (index) => {
-    const entry = digList(load(index.toString()), 'entries', name).find((one) => digText(one, 'version') === version);
-    return digText(entry, 'digest')?.replace(/^(sha256:)?/, 'sha256:');
-  });
+): Promise<Resolved> {
+  const resolve = from.startsWith('oci://')
+    ? inRegistry
+    : { image: ofImage, chart: inIndex, manifest: ofFile, provider: ofFile }[kind];
+  return resolve(from, site, signal).catch((thrown: unknown) => ({
+    why: thrown instanceof Error ? thrown.message : String(thrown),
+  }));
+}
+
+type Resolve = (from: string, site: DigestSite, signal: AbortSignal) => Promise<Resolved>;
+
+const ofImage: Resolve = async (from, { spec, login, askHttp }, signal) => {
+  const mirror = spec.platform?.source;
+  const own = mirror && new URL(mirror.charts.replace('oci', mirror.insecure ? 'http' : 'https')).origin;
+  const ask: AskHttp = (call) =>
+    askHttp(
+      new URL(call.url).origin === own ? { ...call, headers: { ...basicAccess(login), ...call.headers } } : call,
+      signal,
+    );
+  const found = await probeImage(from, spec.registries, ask, signal);
+  if (found.kind === 'there') return told(found.digest);
+  return { why: found.kind === 'missing' ? found.says : found.why };
+};
+
+const inRegistry: Resolve = async (from, { spec, login, openHttp }, signal) => {
+  const [, url = '', tag = ''] = /^(.*):([^:]+)$/.exec(from) ?? [];
+  const mirror = spec.platform?.source;
+  const access =
+    mirror && url.startsWith(`${mirror.charts}/`) ? { insecure: mirror.insecure, login } : { insecure: false };
+  const ask = connectRegistry({ url, ...access }, openHttp, signal);
+  const call = {
+    method: 'GET',
+    url: `manifests/${tag.replaceAll('+', '_')}`,
+    headers: { accept: anyManifest },
+  } as const;
+  const { bytes } = await ask(call, [200]);
+  const chart = digList(JSON.parse(bytes.toString()), 'layers').find(
+    (one) => digText(one, 'mediaType') === chartMediaType,
+  );
+  return { digest: digestOf(bytes), packed: digText(chart, 'digest') };
+};
+
+const inIndex: Resolve = async (from, site, signal) => {
+  const [, repository = '', name = '', version] = /^(.*)\/([^/]+):([^:]+)$/.exec(from) ?? [];
+  const index = load((await read(`${repository}/index.yaml`, site, signal)).toString());
+  const entry = digList(index, 'entries', name).find((one) => digText(one, 'version') === version);
+  return told(digText(entry, 'digest')?.replace(/^(sha256:)?/, 'sha256:'));
+};
+
+const ofFile: Resolve = async (from, site, signal) =>
+  /\.ya?ml$/.test(from)
+    ? { digest: digestOf(await read(from, site, signal)) }
+    : { why: 'it has a digest only in a mirror' };
+
+const told = (digest = ''): Resolved =>
+  /^sha256:[0-9a-f]{64}$/.test(digest) ? { digest } : { why: 'no digest is told' };
+
+async function read(url: string, { openHttp }: DigestSite, signal: AbortSignal): Promise<Buffer> {
+  const { status, body } = await openHttp({ method: 'GET', url }, signal);
+  const bytes = await buffer(body);
+  if (status !== 200) throw new Error(`${url} answers ${status}`);
+  return bytes;
 }

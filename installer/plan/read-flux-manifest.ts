@@ -5,7 +5,9 @@ import {
   isCozystack,
   type KubeObject,
   parseManifests,
+  pinsOf,
   platformLayers,
+  withPinnedImages,
 } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
@@ -56,5 +58,5 @@ export async function readFluxManifest(
   const hasPlatform = platformLayers(spec).length > 0;
   const why = hasPlatform ? fluxLacks(objects) : undefined;
   if (why !== undefined) throw fluxUnfit({ path, why });
-  return arrangeFlux(objects, { ...spec.cluster, hasPlatform });
+  return withPinnedImages(arrangeFlux(objects, { ...spec.cluster, hasPlatform }), pinsOf(spec));
 }

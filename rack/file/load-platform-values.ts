@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import type { Files } from '../../core/ports.ts';
+import { pinnedDigests } from '../../core/rack-spec/keys/platform.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
-/** The rack file with the values of `platform.values` in place of the files that hold them, and what is wrong with those. */
+/** The rack file with what the files of `platform.values` and `platform.pins` hold, and what is wrong with those. */
 export async function loadPlatformValues(
   spec: RackSpec,
   directory: string,
@@ -18,7 +19,15 @@ export async function loadPlatformValues(
     if (typeof read === 'string') problems.push({ path: ['platform', 'values', id], message: read });
     else values[id] = read;
   }
-  return { spec: { ...spec, platform: { ...platform, values } }, problems };
+  const loaded = { ...platform, values };
+  if (platform.pins !== undefined) {
+    const { file, digests } = platform.pins;
+    const { data } = pinnedDigests.safeParse(await readValues(resolve(directory, file), file, files));
+    const message = `${file} is not there, or has more than digests; allowed: an empty file, or what \`rackwright platform pin\` wrote`;
+    if (data === undefined) problems.push({ path: ['platform', 'pins', 'file'], message });
+    loaded.pins = { file, digests: { ...data, ...digests } };
+  }
+  return { spec: { ...spec, platform: loaded }, problems };
 }
 
 /** The values of a file, or what is wrong with it. */

@@ -1,14 +1,12 @@
-import { resolve as resolvePath } from 'node:path';
-import { type Artifact, platformArtifacts, platformLayers } from '../../../cluster/index.ts';
+import { type Artifact, pinsOf } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { readFluxManifest, resolveDigest } from '../../../installer/index.ts';
-import { noPlatform } from '../../session/no-platform.ts';
+import { resolveDigest } from '../../../installer/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { answer } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
+import { readArtifacts } from './read-artifacts.ts';
 
 export interface ImagesFlags {
   readonly output: ListOutput;
@@ -17,24 +15,31 @@ export interface ImagesFlags {
 
 export const platformImages = (path: string, { output, resolve }: ImagesFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
-    const { rackFile, directory } = await readRackPlace(path, {}, world);
-    const { spec } = rackFile;
-    if (platformLayers(spec).length === 0) throw noPlatform({ path });
-    const flux = await readFluxManifest({ spec, path: resolvePath(directory, spec.flux.manifest) }, world.files);
-    const known = platformArtifacts(spec, flux);
+    const { spec, artifacts } = await readArtifacts(path, world);
+    const pins = pinsOf(spec);
+    const known = artifacts.map((one) => {
+      const digest = one.digest ?? pins.get(one.from);
+      return digest === undefined ? one : { ...one, digest };
+    });
     const items = resolve ? await Promise.all(known.map((one) => withDigest(one, spec, world))) : known;
     const columns = [
       { head: 'KIND', cell: ({ kind }: Artifact) => kind },
       { head: 'REFERENCE', cell: ({ reference }: Artifact) => reference },
       { head: 'DIGEST', cell: ({ digest = 'unknown' }: Artifact) => digest },
       { head: 'COMPONENT', cell: ({ component }: Artifact) => component },
+      { head: 'FROM', cell: ({ from }: Artifact) => from, isWide: true as const },
     ];
     const nameOf = ({ reference }: Artifact) => reference;
     await printListing({ kind: 'PlatformArtifactList', items, nameOf, columns }, output, world);
     return 0;
   });
 
-async function withDigest(one: Artifact, { registries }: RackSpec, world: World): Promise<Artifact> {
-  const digest = one.digest ?? (await resolveDigest(one, registries, world, new AbortController().signal));
-  return digest === undefined ? one : { ...one, digest };
+async function withDigest(one: Artifact, spec: RackSpec, { askHttp, openHttp }: World): Promise<Artifact> {
+  if (one.digest !== undefined) return one;
+  const now = await resolveDigest(
+    { ...one, from: one.reference },
+    { spec, askHttp, openHttp },
+    new AbortController().signal,
+  );
+  return 'why' in now ? one : { ...one, digest: now.digest };
 }

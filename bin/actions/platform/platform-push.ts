@@ -7,6 +7,7 @@ import { noPlatform } from '../../session/no-platform.ts';
 import { answer } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { registryLogin } from '../../session/registry-login.ts';
 import type { World } from '../../session/world.ts';
 import { folderUnfit, readOwnFiles } from './read-own-files.ts';
 
@@ -34,8 +35,7 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
     }
     const own = from === undefined ? undefined : await readOwnFiles(resolve(world.workingDirectory, from), world);
     const artifact = platformArtifact(spec, own);
-    const [user, password] = [world.env['RACKWRIGHT_REGISTRY_USER'], world.env['RACKWRIGHT_REGISTRY_PASSWORD']];
-    const login = user === undefined || password === undefined ? undefined : { user, password };
+    const login = registryLogin(world);
     const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];
     await pushServiceCharts(spec, wish, world.openHttp, signal);
     const is = await pushArtifact(artifact, wish, world.openHttp, signal);

@@ -17,9 +17,10 @@ async function worldWith(manifest: string) {
 
 it('lists Flux, too, for a mirror, and asks registries, Helm repositories and files for digests', async () => {
   const world = await worldWith(readFileSync('test/lab/flux-install.yaml', 'utf8'));
-  const index = 'entries: { cert-manager: [{ version: v9, digest: bb }, { version: v1.20.2, digest: aa }] }';
+  const [aa, cc] = ['a'.repeat(64), 'c'.repeat(64)];
+  const index = `entries: { cert-manager: [{ version: v9, digest: bb }, { version: v1.20.2, digest: ${aa} }] }`;
   Object.assign(world, {
-    askHttp: async () => ({ status: 200, headers: { 'docker-content-digest': 'sha256:cc' }, text: '' }),
+    askHttp: async () => ({ status: 200, headers: { 'docker-content-digest': `sha256:${cc}` }, text: '' }),
     openHttp: async ({ url }: HttpDownloadCall) => ({
       status: 200,
       body: Readable.from([url.endsWith('/index.yaml') ? index : 'file']),
@@ -29,10 +30,11 @@ it('lists Flux, too, for a mirror, and asks registries, Helm repositories and fi
   const { items } = JSON.parse(world.said.out) as { items: Artifact[] };
   expect(items.map(({ component, kind, digest = '-' }) => `${component} ${kind} ${digest}`)).toEqual(
     expect.arrayContaining([
-      'flux image sha256:cc',
-      'cert-manager chart sha256:aa',
+      `flux image sha256:${cc}`,
+      `cert-manager chart sha256:${aa}`,
       `multus manifest sha256:${createHash('sha256').update('file').digest('hex')}`,
       'objectstorage-controller manifest -',
+      `service/postgres image sha256:${cc}`,
       'cluster-api provider -',
     ]),
   );
@@ -52,4 +54,12 @@ it.each([
   const world = await worldWith(JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata }));
   expect(await runCli(['platform', 'images'], world)).toBe(4);
   expect(world.said.err.replaceAll(/\s+/g, ' ')).toContain(why);
+});
+
+it('refuses a rack file whose pins are gone, rather than go by tags', async () => {
+  const world = new CliWorld();
+  const text = rackText({ platform: { profile: 'minimal', pins: { file: 'pins.yaml' } } });
+  await world.files.writeAtomically('/work/rack.yaml', text, 0o644);
+  expect(await runCli(['platform', 'render'], world)).toBe(4);
+  expect(world.said.err).toContain('pins.yaml is not there');
 });

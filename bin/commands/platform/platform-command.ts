@@ -48,6 +48,14 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
       end(await platformStatus(path, flags, world));
     });
   platform
+    .command('pin')
+    .description('Writes down the digest of every image and chart; exit code 2 unless all were told.')
+    .argument('[rack-file]', 'the rack file', usualRackFile)
+    .action(async (path: string) => {
+      const { platformPin } = await import('../../actions/platform/platform-pin.ts');
+      end(await platformPin(path, world));
+    });
+  platform
     .command('images')
     .description('Every image, chart and manifest that the platform is made of, for a mirror.')
     .argument('[rack-file]', 'the rack file', usualRackFile)

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { PlatformFacts } from '../../catalog/platform-facts.ts';
+import { withPinnedImages } from '../../charts/pins.ts';
 import { type TreeFile, treeFile } from '../../delivery/tree-file.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { ServiceChart } from '../service-kind.ts';
@@ -27,7 +28,7 @@ export function ownChart(chart: ServiceChart, facts: PlatformFacts): OwnChart {
   const files = [
     treeFile(`${name}/values.yaml`, [], [standardValues(chart.values, facts)]),
     { path: `${name}/values.schema.json`, text: `${JSON.stringify(valuesSchema(chart.values, facts), null, 2)}\n` },
-    { path: `${name}/templates/objects.yaml`, text: templateText(objects.map(kept)) },
+    { path: `${name}/templates/objects.yaml`, text: templateText(withPinnedImages(objects, facts.pins).map(kept)) },
   ];
   const hash = createHash('sha256')
     .update(JSON.stringify([description, files]))

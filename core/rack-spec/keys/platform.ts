@@ -4,6 +4,8 @@ import { addressRange, dnsLabel } from './text-forms.ts';
 
 const component = dnsLabel.describe('A component, as docs/platform.md lists them.');
 
+export const pinnedDigests = z.record(z.string(), z.string().regex(/^sha256:[0-9a-f]{64}$/));
+
 /** The layers above Kubernetes. Which components there are is the catalog's to know: `rack/file` checks their names. */
 export const platformSettings = z.strictObject({
   profile: z
@@ -23,6 +25,15 @@ export const platformSettings = z.strictObject({
     .array(addressRange)
     .default([])
     .describe('Addresses in network.subnet for Services of type LoadBalancer, such as 10.0.0.200-10.0.0.220.'),
+  pins: z
+    .strictObject({
+      file: z.string().min(1).describe('What `rackwright platform pin` writes, relative to the rack file.'),
+      digests: pinnedDigests
+        .default({})
+        .describe('Digests of your own, by reference. They win over those in the file.'),
+    })
+    .optional()
+    .describe('Digests by which charts and images are fetched, in place of their tags.'),
   source: z
     .strictObject({
       charts: z

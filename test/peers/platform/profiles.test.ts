@@ -21,7 +21,7 @@ import { expectOneManager, expectOpen, expectReleasedInOrder, helmRelease, kusto
 import { standInChart } from './stand-ins.ts';
 import { soon, startEmptyCluster } from './start-empty-cluster.ts';
 import { startMirror } from './start-mirror.ts';
-import { login, startRegistry } from './start-registry.ts';
+import { login, loginSecret, startRegistry } from './start-registry.ts';
 
 const opened = new AsyncDisposableStack();
 let programs: FluxPrograms;
@@ -61,14 +61,7 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     const [wish, { signal }] = [{ ...source, login, prune: false }, new AbortController()];
     await pushServiceCharts(rack, wish, openHttp, signal);
     await pushArtifact(platformArtifact(rack), wish, openHttp, signal);
-    await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'flux-system' } });
-    await client.apply({
-      ...{ apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/dockerconfigjson' },
-      metadata: { name: 'registry', namespace: 'flux-system' },
-      stringData: {
-        '.dockerconfigjson': JSON.stringify({ auths: { [host]: { username: login.user, password: login.password } } }),
-      },
-    });
+    for (const one of loginSecret(host)) await client.apply(one);
     const released = async () => (await client.list(...helmRelease)).map(({ metadata }) => metadata.name);
 
     const run = await cluster.up(rack);

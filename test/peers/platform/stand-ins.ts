@@ -10,10 +10,16 @@ export const definitions = readdirSync(folder).flatMap((name) =>
 );
 
 /** One pod, or one on each node. With the label `broken` it never gets ready. */
-export function workload(kind: string, name: string, namespace: string, labels = {}): KubeObject {
+export function workload(
+  kind: string,
+  name: string,
+  namespace: string,
+  labels = {},
+  images: readonly string[] = ['none'],
+): KubeObject {
   const template = {
     metadata: { labels: { name, ...labels } },
-    spec: { containers: [{ name: 'main', image: 'none' }] },
+    spec: { containers: images.map((image, at) => ({ name: `main-${at}`, image })) },
   };
   return {
     apiVersion: 'apps/v1',

@@ -24,3 +24,15 @@ export async function startRegistry(opened: AsyncDisposableStack, tokens?: { fro
   await vi.waitFor(() => fetch(`http://${host}/`), { timeout: 60_000 });
   return host;
 }
+
+/** That login as the Secret `registry` for Flux, and its namespace. */
+export const loginSecret = (host: string) => [
+  { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'flux-system' } },
+  {
+    ...{ apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/dockerconfigjson' },
+    metadata: { name: 'registry', namespace: 'flux-system' },
+    stringData: {
+      '.dockerconfigjson': JSON.stringify({ auths: { [host]: { username: login.user, password: login.password } } }),
+    },
+  },
+];

@@ -36,8 +36,13 @@ export const nats = defineService({
       natsBox: { enabled: false },
     };
     // Release and source lie beside those of the platform, where the login of the mirror is.
-    const release = { id: `${namespace}.${name}`, releaseName: `server-${name}`, namespace: { name: namespace } };
-    return chartObjects(release, natsChart, settings, facts.mirror);
+    const release = {
+      id: `${namespace}.${name}`,
+      releaseName: `server-${name}`,
+      namespace: { name: namespace },
+      images: component.images,
+    };
+    return chartObjects(release, natsChart, settings, facts);
   },
   images: component.images,
   charts: [natsChart],

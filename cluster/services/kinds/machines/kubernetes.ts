@@ -41,6 +41,7 @@ export const kubernetes = defineService({
     const network = {
       id: `${namespace}.${name}`,
       releaseName: 'cilium',
+      images: cilium.images,
       namespace: { name: 'kube-system' },
       within: { kubeconfig: kubeconfigOf(name), namespace },
     };
@@ -48,7 +49,7 @@ export const kubernetes = defineService({
       dataStoreFor(dataStore, etcdOf(name), namespace),
       ...controlPlaneObjects({ name, namespace, values, dataStore }),
       ...workerObjects({ name, namespace, version, count: values.workers, type, disk }),
-      ...chartObjects(network, ciliumChart, networkValues, facts.mirror),
+      ...chartObjects(network, ciliumChart, networkValues, facts),
       openToWorld({ name, namespace, pods: controlPlanePods(name), port: '6443', protocols: ['TCP'] }),
     ];
   },

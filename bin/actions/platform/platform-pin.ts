@@ -1,0 +1,30 @@
+import { resolve } from 'node:path';
+import { stringify } from 'yaml';
+import type { ExitCode } from '../../../core/fault.ts';
+import { pinArtifacts } from '../../../installer/index.ts';
+import { answer } from '../../session/printing/answer.ts';
+import { printLines } from '../../session/printing/print-lines.ts';
+import { registryLogin } from '../../session/registry-login.ts';
+import type { World } from '../../session/world.ts';
+import { readArtifacts } from './read-artifacts.ts';
+
+export const platformPin = (path: string, world: World): Promise<ExitCode> =>
+  answer(world, async () => {
+    const { spec, directory, artifacts } = await readArtifacts(path, world);
+    const site = { spec, login: registryLogin(world), askHttp: world.askHttp, openHttp: world.openHttp };
+    const { pins, unanswered } = await pinArtifacts(artifacts, site, new AbortController().signal);
+    const named = spec.platform?.pins?.file;
+    const file = named ?? `${spec.name}-pins.yaml`;
+    const text = stringify(pins, { sortMapEntries: true, lineWidth: 0 });
+    await world.files.writeAtomically(
+      resolve(directory, file),
+      `# Made by \`rackwright platform pin\`.\n${text}`,
+      0o644,
+    );
+    printLines(world, [
+      ...unanswered.map((line) => `No answer for ${line}`),
+      `${file}: ${pins.size} digests. They reach the cluster with the next render or push.`,
+      ...(named === undefined ? [`Before that, put \`pins: { file: ${file} }\` under platform in ${path}.`] : []),
+    ]);
+    return unanswered.length === 0 ? 0 : 2;
+  });

@@ -1,0 +1,23 @@
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import { rackWith } from '../../test/catalog/rack-with.ts';
+import { resolveDigest } from './resolve-digest.ts';
+
+it.each([
+  ['image', 'registry.lab/a:1', true],
+  ['image', 'registry.lab.example/a:1', false],
+  ['chart', 'oci://registry.lab/charts/a:1', true],
+  ['chart', 'oci://ghcr.io/charts/a:1', false],
+] as const)('the login of the mirror goes along for the %s %s: %s', async (kind, from, isSent) => {
+  const calls: object[] = [];
+  const refuse = async (call: { readonly url: string }) => {
+    calls.push(call);
+    return { url: call.url, status: 401, headers: {}, text: '', body: Readable.from([]) };
+  };
+  const spec = rackWith({ source: { charts: 'oci://registry.lab/charts' } });
+  const site = { spec, login: { user: 'a', password: 'b' }, askHttp: refuse, openHttp: refuse };
+  expect(await resolveDigest({ kind, from }, site, new AbortController().signal)).toEqual({
+    why: expect.stringContaining('401') as string,
+  });
+  expect(JSON.stringify(calls).includes('Basic ')).toBe(isSent);
+});
