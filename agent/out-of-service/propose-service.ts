@@ -10,6 +10,7 @@ import { backUpFirst } from '../backup/back-up-first.ts';
 import { findFence } from '../remove-dead/fence.ts';
 import { proveSilent, stillSilentGate } from '../remove-dead/prove-silent.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
+import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { putBackInService, rememberedBootOf, takeOutOfService, volumesLeave } from './take-out-of-service.ts';
 
 interface Wish {
@@ -56,7 +57,9 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
 export async function proposeInService(rack: OpenRack, entry: MachineSpec, { approval }: Wish) {
   const { name } = entry;
   const rememberedBoot = () => rememberedBootOf(rack.journal, name);
-  const plan: Plan = [putBackInService(name, rack.cluster.kube, { rememberedBoot })];
+  const { kube } = rack.cluster;
+  const back = putBackInService(name, kube, { rememberedBoot });
+  const plan = [back, ...volumesAfterReturn(name, { ...rack.options.rackFile, kube }, [back.id])];
   const view = await viewOf(rack, entry, plan);
   return {
     view,

@@ -13,6 +13,7 @@ import { operate, type Proposal } from '../../rack/run/operate.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
+import { mayHaveVolumes, volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { type Member, memberGates, membersAmong } from './members.ts';
 
 export type PowerWish = 'on' | 'off' | 'cycle';
@@ -64,6 +65,7 @@ async function propose(rack: OpenRack, { machines, wish, approval }: PowerOption
     assumed: undefined,
     plan: planNow,
     done: `${entries.map(({ name }) => name).join(', ')}: ${wish === 'off' ? 'off' : 'on'}`,
+    ...(wish !== 'off' && rack.memory.hasCluster() && mayHaveVolumes(spec) && { next: 'rackwright status' }),
   };
 }
 
@@ -77,6 +79,7 @@ interface PowerPlan {
 /** Members of the cluster go down one after another, each only while the others can do without it. */
 function planPower(rack: OpenRack, { switched, members, wish, isKubeThere }: PowerPlan): Plan {
   const { clock } = rack.ports;
+  const site = { spec: rack.options.rackFile.spec, kube: rack.cluster.kube };
   const claimed = isKubeThere ? [rack.claim.step] : [];
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
@@ -91,7 +94,10 @@ function planPower(rack: OpenRack, { switched, members, wish, isKubeThere }: Pow
       ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere })),
     });
     const on = wish === 'cycle' ? [switchOn({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
-    const own = [off, ...on];
+    // One that was silent may be out of service, and then gets no satellite before `recover`.
+    const comesBack = isKubeThere && member?.observation !== undefined;
+    const whole = comesBack ? on.flatMap(({ id }) => volumesAfterReturn(entry.name, site, [id])) : [];
+    const own = [off, ...on, ...whole];
     if (member !== undefined) before = own.slice(-1).map(({ id }) => id);
     return own;
   });

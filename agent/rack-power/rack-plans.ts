@@ -53,18 +53,20 @@ export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, f
 }
 
 /** Control planes until Kubernetes answers, then all others, and pods only when the machines with their volumes are back. */
-export function rackOnPlan({ workers, controlPlanes, kube, clock }: RackPlan): Plan {
+export function rackOnPlan({ workers, controlPlanes, kube, clock }: RackPlan, hasVolumes: boolean): Plan {
   const on = ({ entry, power }: SwitchedMachine, after: readonly string[]) => switchOn({ entry, power, clock, after });
   // It waits beside the switches: one control plane that stays dead holds up nobody.
   const api = { ...checkApi({ kube, after: [] }), timeout: minutes(45) };
   const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
   const back = nodesBack(names, { kube, clock, after: [api.id] });
+  const uncordons = names.map((name) => uncordonAfterUpgrade(name, kube, [back.id]));
   return [
     ...controlPlanes.map((one) => on(one, [])),
     api,
     ...workers.map((one) => on(one, [api.id])),
     back,
-    ...names.map((name) => uncordonAfterUpgrade(name, kube, [back.id])),
+    ...uncordons,
+    ...(hasVolumes ? [volumesWhole('volumes-whole', { kube, after: ids(uncordons) })] : []),
   ];
 }
 

@@ -9,6 +9,7 @@ import { viewPlan } from '../../rack/run/view-plan.ts';
 import { backUpFirst } from '../backup/back-up-first.ts';
 import { backupSite } from '../backup/backup-site.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
+import { mayHaveVolumes } from '../storage/volumes-after-return.ts';
 import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
 import { volumesWhole } from './volumes-whole.ts';
 
@@ -46,7 +47,7 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
   // An earlier run has come so far, and nobody is left who could tell of volumes.
   const isQuiet = plan.workers.length > 0 && (await areOff(plan.workers, options.stop));
   const planNow = () => {
-    if (wish === 'on') return rackOnPlan(plan);
+    if (wish === 'on') return rackOnPlan(plan, mayHaveVolumes(spec));
     if (!isKubeThere || isQuiet) return rackOffPlan(plan, undefined);
     return rackOffPlan(plan, [backUpFirst({ ...backupSite(rack), after: [] }), claim.step]);
   };

@@ -18,6 +18,7 @@ import type { Allowances } from '../gates/allowances.ts';
 import { goingDownGates } from '../gates/going-down-gates.ts';
 import { memberSite } from '../mend-member/member-site.ts';
 import { joinMember } from '../node-add/join-member.ts';
+import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../upgrade/machine/empty-machine.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
@@ -76,6 +77,7 @@ export function rebootPlan(
     joinMember(name, { after: [], ask: askEtcd }),
     settleUpgrade({ ...site, entry, after: [] }),
     { ...uncordonAfterUpgrade(name, cluster.kube, []), id: backStepId(name) },
+    ...volumesAfterReturn(name, { spec, kube: cluster.kube }, []),
   ]);
 }
 

@@ -19,6 +19,7 @@ import type { Allowances } from '../gates/allowances.ts';
 import { drbdGate } from '../gates/drbd-gate.ts';
 import { neighboursGate } from '../gates/neighbours-gate.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
+import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { giveBackCordons } from '../upgrade/give-back-cordons.ts';
 import { cordonForUpgrade, uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { systemBefore } from '../upgrade/machine/replace-system.ts';
@@ -102,7 +103,8 @@ function rollbackPlan(
   const { kube, talos } = cluster;
   const open = (after: readonly string[]) => {
     const settle = settleUpgrade({ ...site, entry, after });
-    return [settle, uncordonAfterUpgrade(name, kube, [settle.id])];
+    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id]);
+    return [settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
   };
   if (options.isBack) return open([]);
   const before: Step[] = [];

@@ -13,6 +13,7 @@ import type { RackJob } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
 import type { Allowances } from '../gates/allowances.ts';
+import { unseenReturns } from '../storage/volumes-after-return.ts';
 import { askCordoned } from '../upgrade/ask-cordoned.ts';
 import { machinesToChange } from '../upgrade/machines-to-change.ts';
 import type { UpgradePace } from '../upgrade/pace/upgrade-pace.ts';
@@ -55,7 +56,7 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
       const looks = new Map<string, SettingsLook>();
       const early = outcomeOf(await rack.execute(lookPlan(site, asked, { looks, timeout: options.answerTimeout })));
       if (early !== undefined) return { early };
-      const cordoned = await askCordoned(rack);
+      const cordoned = [...(await askCordoned(rack)), ...unseenReturns(rack.options.rackFile.spec, rack.journal)];
       const ways = asked
         .map((entry) => ({
           entry,

@@ -4,6 +4,7 @@ import { backUpFirst } from '../backup/back-up-first.ts';
 import type { Difference } from '../diff/difference.ts';
 import { goingDownGates } from '../gates/going-down-gates.ts';
 import { neighboursGate } from '../gates/neighbours-gate.ts';
+import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../upgrade/machine/empty-machine.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
@@ -53,7 +54,8 @@ function stepsOf(
   const emptied = needsBoot(differences) ? emptyMachine(entry, site, after) : [];
   const bring = bringSettings(entry, site, { after: emptied.length === 0 ? after : idOfLast(emptied), gates });
   const back = settle(bring);
-  return [...emptied, bring, back, uncordonAfterUpgrade(name, kube, [back.id])];
+  const uncordon = uncordonAfterUpgrade(name, kube, [back.id]);
+  return [...emptied, bring, back, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
 }
 
 const idOfLast = (steps: readonly Step[]) => steps.slice(-1).map(({ id }) => id);

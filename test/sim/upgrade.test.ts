@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { connectKube } from '../../cluster/index.ts';
 import type { StampedEvent } from '../../core/event.ts';
 import type { RackScenario } from '../lab/scenario.ts';
@@ -135,32 +136,50 @@ describe('rackwright upgrade', () => {
       expect(upgraded(run)).toEqual([]);
     }));
 
-  it.concurrent('leaves a machine up while LINSTOR shows that the copies of its volume are cut off from each other', () =>
+  it.concurrent('leaves a machine up while LINSTOR shows that the copies of its volume are cut off from each other, and is not done before all volumes are whole', () =>
     at({ controlPlanes: 1, workers: 1 }, async (site) => {
       const kube = connectKube((await site.file('demo.kubeconfig')).text);
       const metadata = { name: 'linstor-controller', namespace: 'default' };
       const says = (path: string) => JSON.stringify(linstorAnswer(path)).replaceAll('"n1"', '"node-1"');
-      const linstorShows = (resources: string) =>
+      await site.changeFile((text) => {
+        const file = parse(text) as { machines: object[] };
+        return stringify({
+          ...file,
+          machines: file.machines.map((one) => ({ ...one, storage: [{ serial: 'DATA' }] })),
+        });
+      });
+      const elsewhere = { name: 'vol2', node_name: 'n2', layer_object: { type: 'DRBD' } };
+      const linstorShows = (resources: string, ...more: object[]) =>
         kube.apply({
           ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata },
           data: {
             'v1.nodes': says('nodes-online'),
             'v1.view.storage-pools': says('view-storage-pools'),
-            'v1.view.resources': says(resources),
+            'v1.view.resources': JSON.stringify([...(JSON.parse(says(resources)) as object[]), ...more]),
           },
         });
       await kube.apply({ apiVersion: 'v1', kind: 'Service', metadata, spec: { ports: [{ port: 3370 }] } });
       await linstorShows('view-resources-disconnected');
       let wasHeld = false;
-      const run = await site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
-        onEvent: (event) => {
-          if (event.type !== 'step.waiting' || !event.reason.startsWith('volume vol1: ')) return;
-          wasHeld = true;
-          void linstorShows('view-resources-2-plus-tiebreaker');
-        },
-      });
-      await kube.close();
-      expectExit(run, 0);
+      const upgrade = () =>
+        site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
+          onEvent: (event, interrupt) => {
+            if (event.type !== 'step.waiting') return;
+            if (event.reason.startsWith('vol2: ')) interrupt();
+            if (!event.reason.startsWith('volume vol1: ')) return;
+            wasHeld = true;
+            void linstorShows('view-resources-2-plus-tiebreaker', elsewhere);
+          },
+        });
+      const run = await upgrade();
+      expectExit(run, 130);
       expect([wasHeld, upgraded(run)]).toEqual([true, ['node-1']]);
+      expectExit(await upgrade(), 130);
+      await linstorShows('view-resources-2-plus-tiebreaker');
+      await kube.close();
+      expectExit(await upgrade(), 0);
+      const back = await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']);
+      expectExit(back, 0);
+      expect(back.events).toContainEqual(expect.objectContaining({ type: 'step.done', step: 'volumes-whole/node-1' }));
     }));
 });

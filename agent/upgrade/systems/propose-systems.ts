@@ -8,6 +8,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import { announceMoves } from '../../drain/announce-moves.ts';
+import { unseenReturns } from '../../storage/volumes-after-return.ts';
 import { askCordoned } from '../ask-cordoned.ts';
 import { installedMachines } from '../installed-machines.ts';
 import { wavesOf } from '../pace/upgrade-pace.ts';
@@ -37,7 +38,10 @@ export async function proposeSystems(
   for (const { entry, observation } of behind) ensureOneStep(entry.name, observation.version, target.version);
   // One that has the new system already may still be cordoned by a run that was ended there.
   const cordoned = await askCordoned(rack);
-  const going = seen.filter((one) => behind.includes(one) || cordoned.includes(one.entry.name));
+  const unseen = unseenReturns(spec, rack.journal);
+  const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
+    cordoned.includes(name) || (unseen.includes(name) && runsTarget(observation, target));
+  const going = seen.filter((one) => behind.includes(one) || isOpen(one));
   const machines = going.map(({ entry }) => entry);
   // Somebody has brought all of them there by other means: from now on that is what the cluster is.
   if (machines.length === 0 && only.length === 0 && !options.readOnly) await keepSettings(rack, 'the machines');

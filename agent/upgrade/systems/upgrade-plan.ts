@@ -118,5 +118,5 @@ function wayOf(
   const mend = mendFor(entry, site, [replace.id]);
   const settle = settleUpgrade({ ...site, entry, after: [mend.id] });
   const uncordon = uncordonAfterUpgrade(name, kube, [settle.id]);
-  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(entry, kube, [uncordon.id])];
+  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
 }
