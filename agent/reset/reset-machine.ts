@@ -29,8 +29,8 @@ const drbdInUse = defineFault<{ name: string; devices: readonly string[] }>('ins
   exitCode: 3,
   title: ({ name, devices }) => `DRBD is in use on ${name}: ${devices.join(', ')}`,
   state: () => 'None of its disks was touched.',
-  remedy: ({ name }) =>
-    `Its replicas may be the last good ones. Evacuate ${name} in LINSTOR, wait until none of its devices is left, then run the same command again.`,
+  remedy: () =>
+    'Its replicas may be the last good ones, and without Kubernetes no LINSTOR can tell. Bring that back, then run the same command again.',
 });
 
 export interface ResetMachine {
@@ -38,6 +38,8 @@ export interface ResetMachine {
   readonly after: readonly string[];
   /** The system disk that the operator was shown; absent for a machine that was in maintenance mode already. */
   readonly approved: DiskId | undefined;
+  /** A gate of the step asks LINSTOR. Otherwise no machine is reset on which DRBD is in use. */
+  readonly isLinstorAsked?: boolean;
   readonly find: FindMachine;
   /** Remembers that the machine is not installed any more, so that it may boot from the network. */
   readonly forget: () => Promise<void>;
@@ -48,7 +50,15 @@ export interface ResetMachine {
  * A machine is in maintenance mode again, without anything of the cluster on its system disk. Told once in one boot of it:
  * when it comes back from its disk all the same, somebody has to look.
  */
-export function resetMachine({ entry, after, approved, find, forget, reset }: ResetMachine): Step {
+export function resetMachine({
+  entry,
+  after,
+  approved,
+  isLinstorAsked = false,
+  find,
+  forget,
+  reset,
+}: ResetMachine): Step {
   const { name } = entry;
   const ensureMayWipe = (observation: TalosObservation) => {
     const now = systemDiskId(observation);
@@ -56,7 +66,7 @@ export function resetMachine({ entry, after, approved, find, forget, reset }: Re
       throw otherDisk({ name, approved: approved ?? 'none', now: now ?? 'one that nobody can name' });
     }
     const devices = drbdDevices(observation);
-    if (devices.length > 0) throw drbdInUse({ name, devices });
+    if (devices.length > 0 && !isLinstorAsked) throw drbdInUse({ name, devices });
   };
   return defineStep<TalosObservation>({
     id: resetStepId(name),

@@ -1,3 +1,4 @@
+import type { Gate } from '../../core/plan/gate.ts';
 import { done, type Plan, type Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
@@ -17,6 +18,8 @@ export interface ResetSite {
   /** False for a machine in maintenance mode: its pods have ended, and nobody is left there who would say so. */
   readonly isRunning: boolean;
   readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
+  /** Asked before the machine is emptied, before it leaves etcd, and before it is wiped. */
+  readonly copies: Gate;
   readonly backup: Omit<BackUpFirst, 'after'>;
 }
 
@@ -24,20 +27,26 @@ export interface ResetSite {
  * One machine back to maintenance mode: nobody is sent to it any more, its pods go elsewhere, etcd lets it go while there is a
  * majority without it and a backup of what it holds, and only then is its disk wiped. In Talos' own graceful reset a drain that fails is only logged.
  */
-export function resetPlan({ entry, machine, etcd, kube, claim, isRunning, backup }: ResetSite): Plan {
+export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning, backup }: ResetSite): Plan {
   const { name } = entry;
   const claimed = kube === undefined ? [] : [claim.step];
-  const gates = kube === undefined ? [] : [claim.gate];
+  const gates = kube === undefined ? [] : [copies, claim.gate];
   const away =
     kube === undefined || !isRunning
       ? []
-      : [{ ...cordonNode(entry, kube), after: [claim.step.id] }, drainNode(name, kube, [`cordon/${name}`])];
+      : [
+          { ...cordonNode(entry, kube), after: [claim.step.id], gates: [copies] },
+          drainNode(name, kube, [`cordon/${name}`]),
+        ];
   const emptied = [...claimed, ...away].map(({ id }) => id).slice(-1);
   const saved = backUpUnlessGone(etcd, { ...backup, after: emptied });
   const before = [saved.id];
   // Whatever its role in the rack file: the machine itself says whether it is a member.
   const leave = { ...leaveEtcd({ ...etcd, entry, after: before }), gates };
-  const reset = { ...resetMachine({ ...machine, entry, after: [...before, leave.id] }), gates };
+  const reset = {
+    ...resetMachine({ ...machine, entry, isLinstorAsked: gates.includes(copies), after: [...before, leave.id] }),
+    gates,
+  };
   return [
     ...claimed,
     ...away,

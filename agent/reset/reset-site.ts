@@ -6,6 +6,7 @@ import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { backupSite } from '../backup/backup-site.ts';
+import { copiesGate } from './copies-gate.ts';
 import type { ResetSite } from './reset-plan.ts';
 
 /** Joins the steps of a reset to the real machine and its cluster. `approved`: the disk that the operator was shown. */
@@ -16,7 +17,13 @@ export function resetSite(
     isKubeThere,
     isRunning,
     approved,
-  }: { readonly isKubeThere: boolean; readonly isRunning: boolean; readonly approved: DiskId | undefined },
+    offlineBecause,
+  }: {
+    readonly isKubeThere: boolean;
+    readonly isRunning: boolean;
+    readonly approved: DiskId | undefined;
+    readonly offlineBecause?: string | undefined;
+  },
 ): ResetSite {
   const { memory, watch, cluster, claim, options } = rack;
   const { name } = entry;
@@ -29,6 +36,7 @@ export function resetSite(
     kube: isKubeThere ? kube : undefined,
     isRunning,
     claim,
+    copies: copiesGate({ entry, find, kube, offlineBecause, clock: rack.ports.clock }),
     backup: backupSite(rack),
     etcd: {
       async own(signal) {

@@ -13,13 +13,14 @@ import { operate, type Proposal } from '../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type DisksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
+import type { Allowances } from '../gates/allowances.ts';
 import { judgeEarlierReset } from './earlier-reset.ts';
 import { systemDiskId } from './reset-machine.ts';
 import { resetPlan } from './reset-plan.ts';
 import { resetSite } from './reset-site.ts';
 import { endingOf, isKubernetesThere } from './without-kubernetes.ts';
 
-export interface ResetOptions extends RackOptions {
+export interface ResetOptions extends RackOptions, Partial<Pick<Allowances, 'offlineBecause'>> {
   /** Its name in the rack file. */
   readonly machine: string;
   readonly approval: Approval;
@@ -52,7 +53,7 @@ export async function proposeReset(
   options: ResetOptions,
 ): Promise<Proposal<string> | { readonly early: RunOutcome }> {
   const { memory, journal, watch } = rack;
-  const { rackFile, machine: name, approval, stop } = options;
+  const { rackFile, machine: name, approval, offlineBecause, stop } = options;
   const entry = entryOf(options);
   const isUnderWay = (machine: string) => machine === name;
   const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
@@ -67,7 +68,7 @@ export async function proposeReset(
   const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
   const isKubeThere = await isKubernetesThere(rack);
   const isRunning = talos?.mode !== 'maintenance';
-  const plan = resetPlan(resetSite(rack, entry, { isKubeThere, isRunning, approved }));
+  const plan = resetPlan(resetSite(rack, entry, { isKubeThere, isRunning, approved, offlineBecause }));
   const spec = { ...rackFile.spec, machines: [entry] };
   const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
   return {

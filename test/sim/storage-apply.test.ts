@@ -120,6 +120,9 @@ it.concurrent('node remove moves copies off first and once, refuses where they h
         timeout: 60_000,
       });
 
+      const reset = ['reset', 'node-1', 'rack.yaml', '--yes', '--confirm', 'node-1'];
+      expectExit(await site.run(reset), 3, 'agent/volumes-offline');
+
       const giveUp = ['storage', 'repair', 'rack.yaml', '--yes', '--give-up', 'node-3/data'];
       expectExit(await site.run(giveUp), 3, 'installer/not-approved');
       expect((await site.run(['storage', 'repair', 'rack.yaml'])).events.at(-1)).toMatchObject({

@@ -10,6 +10,7 @@ export interface ResetFlags extends RackFlags {
   readonly dryRun: boolean;
   readonly yes: boolean;
   readonly confirm?: readonly string[];
+  readonly offlineVolumes?: string;
   readonly wait?: Millis;
 }
 
@@ -19,6 +20,7 @@ export const reset = (path: string, machine: string, flags: ResetFlags, { world,
       {
         ...options,
         machine,
+        offlineBecause: flags.offlineVolumes,
         approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
       },

@@ -8,7 +8,6 @@ import type { ResetFlags } from '../node/reset.ts';
 export interface RollbackFlags extends Omit<ResetFlags, 'dead'> {
   readonly bootMenu?: true;
   readonly outage?: string;
-  readonly offlineVolumes?: string;
 }
 
 export const rollback = (

@@ -1,5 +1,6 @@
 import type { ResetFlags } from '../../actions/node/reset.ts';
 import type { AddCommand } from '../../session/cli.ts';
+import { parseReason } from '../../session/parse-options.ts';
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from './node-command.ts';
 
@@ -12,6 +13,7 @@ export const addResetCommand: AddCommand = (program, cli) => {
     )
     .argument('<machine>', 'its name in the rack file')
     .argument('[rack-file]', 'the rack file', usualRackFile)
+    .option('--offline-volumes <reason>', 'although volumes cannot be used until it is installed again', parseReason)
     .option(
       '--dead',
       'it is switched off for good: etcd and Kubernetes forget it, its disk stays as it is (asks for its name)',
