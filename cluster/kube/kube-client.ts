@@ -1,5 +1,6 @@
 import { Fault } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
+import type { PodCommand } from './exec/exec-in-pod.ts';
 import { ownersIn } from './kube-faults.ts';
 import { dig, digList, type KubeObject, nameOf } from './kube-object.ts';
 import { isSuccess, type KubeTransport, openTransport } from './kube-transport.ts';
@@ -55,6 +56,8 @@ export interface KubeClient {
   evict(pod: string, namespace: string, signal?: AbortSignal): Promise<void>;
   /** All that the one container of a pod has printed. */
   readLog(pod: string, namespace: string, signal?: AbortSignal): Promise<string>;
+  /** What a program prints in a container that runs; `kube/unreachable` unless it ends well within its `deadline`. */
+  exec(command: PodCommand, signal?: AbortSignal): Promise<string>;
   /** What a Service answers over HTTP to a GET of this path: the API server asks it for us. */
   askService(service: ServicePath, signal?: AbortSignal): Promise<unknown>;
   /**
@@ -219,6 +222,8 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
         );
       });
     },
+
+    exec: (command, signal) => transport.exec(command, signal),
 
     askService(service, signal) {
       const what = `ask Service ${service.namespace}/${service.name}`;

@@ -1,6 +1,7 @@
 import type { KubeConfig, RequestContext } from '@kubernetes/client-node';
 import { defineFault } from '../../core/fault.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { execInPod, type PodCommand } from './exec/exec-in-pod.ts';
 import { type Asked, faultOfAnswer, faultOfSilence } from './kube-faults.ts';
 
 export interface KubeRequest {
@@ -28,6 +29,8 @@ export interface KubeTransport {
   send(request: KubeRequest, signal?: AbortSignal): Promise<string>;
   /** The value in the body of a 2xx answer; one that is no JSON is somebody else's, and as good as silence. */
   sendForJson(request: KubeRequest, signal?: AbortSignal): Promise<unknown>;
+  /** Always at the server of the kubeconfig. */
+  exec(command: PodCommand, signal?: AbortSignal): Promise<string>;
   close(): Promise<void>;
 }
 
@@ -70,24 +73,36 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
   };
 
   const opening = () => (opened ??= open(kubeconfigText, at));
-  const askedOf = async ({ what, isSecret = false }: KubeRequest): Promise<Asked> => ({
+  const askedOf = async ({ what, isSecret = false }: Pick<KubeRequest, 'what' | 'isSecret'>): Promise<Asked> => ({
     server: (await opening()).server,
     what,
     isSecret,
   });
 
+  const inTime = async <T>(
+    request: Pick<KubeRequest, 'what' | 'isSecret' | 'deadline'>,
+    signal: AbortSignal | undefined,
+    work: (opened: Opened, ended: AbortSignal) => Promise<T>,
+  ): Promise<T> => {
+    const asked = await askedOf(request);
+    const { deadline = usualDeadline } = request;
+    const late = AbortSignal.timeout(deadline);
+    try {
+      return await work(await opening(), signal === undefined ? late : AbortSignal.any([signal, late]));
+    } catch (thrown) {
+      if (signal?.aborted === true) throw faultOfSilence(asked, 'the request was given up');
+      throw faultOfSilence(asked, late.aborted ? `no answer within ${deadline / 1000} s` : sentenceOf(thrown));
+    }
+  };
+
   const transport: KubeTransport = {
-    async exchange(request, signal) {
-      const asked = await askedOf(request);
-      const { deadline = usualDeadline } = request;
-      const late = AbortSignal.timeout(deadline);
-      try {
-        return await ask(await opening(), request, signal === undefined ? late : AbortSignal.any([signal, late]));
-      } catch (thrown) {
-        if (signal?.aborted === true) throw faultOfSilence(asked, 'the request was given up');
-        throw faultOfSilence(asked, late.aborted ? `no answer within ${deadline / 1000} s` : sentenceOf(thrown));
-      }
-    },
+    exchange: (request, signal) => inTime(request, signal, (access, ended) => ask(access, request, ended)),
+    exec: (command, signal) =>
+      inTime(
+        { ...command, what: `run a program in Pod ${command.namespace}/${command.pod}` },
+        signal,
+        ({ library, config }, ended) => execInPod(new library.Exec(config), command, ended),
+      ),
     async send(request, signal) {
       const { code, body } = await transport.exchange(request, signal);
       if (isSuccess(code)) return body;

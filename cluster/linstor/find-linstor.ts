@@ -3,6 +3,7 @@ import { defineFault } from '../../core/fault.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { LinstorOrder } from './linstor-orders.ts';
+import { throughController, wantsCertificates } from './tls/through-controller.ts';
 
 /** The REST API of LINSTOR's controller, asked through the Kubernetes API. */
 export interface Linstor {
@@ -29,7 +30,7 @@ const unreadable = defineFault<{ path: string; why: string }>('kube/linstor-unre
   title: ({ path, why }) => `LINSTOR's answer to ${path} cannot be read: ${why}`,
   state: () => 'What state its volumes are in is not known. Nothing was changed.',
   remedy: () =>
-    'Wait, its controller may be starting. If it stays so, see whether its API asks for certificates (apiTLS of the LinstorCluster), which cannot be given here.',
+    'Wait, its controller may be starting. If it stays so, read the log of the Deployment linstor-controller.',
 });
 
 const refused = defineFault<{ path: string; why: string }>('kube/linstor-refused', {
@@ -56,6 +57,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
   const service = services.find(({ metadata }) => metadata.name === controller.name);
   if (service === undefined) return undefined;
   const { namespace = 'default' } = service.metadata;
+  const way = wantsCertificates(service) ? throughController(kube) : kube;
   const read = <Schema extends z.ZodType>(path: string, schema: Schema, said: unknown): z.infer<Schema> => {
     const answer = schema.safeParse(said);
     if (answer.success) return answer.data;
@@ -64,7 +66,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
   };
   const order = async (method: LinstorOrder['method'], path: string, body?: object) => {
     const request = { method, body, deadline: creating };
-    const { isAccepted, answer } = await kube.sendToService({ ...controller, namespace, path }, request, signal);
+    const { isAccepted, answer } = await way.sendToService({ ...controller, namespace, path }, request, signal);
     const said = read(path, calls, answer);
     const errors = said.filter(({ ret_code }) => isError(ret_code));
     if (!isAccepted || errors.length > 0)
@@ -72,7 +74,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
     return said.filter(({ ret_code }) => ret_code < 0).map(wordsOf);
   };
   return {
-    ask: async (path, schema) => read(path, schema, await kube.askService({ ...controller, namespace, path }, signal)),
+    ask: async (path, schema) => read(path, schema, await way.askService({ ...controller, namespace, path }, signal)),
     send: async ({ method, path, body }) => {
       await order(method, path, body);
     },

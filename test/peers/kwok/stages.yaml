@@ -11,6 +11,10 @@ spec:
     statusTemplate: |
       conditions: [{ type: Ready, status: 'True', reason: KubeletReady, lastHeartbeatTime: {{ Now | Quote }} }]
       allocatable: { cpu: '64', memory: 256Gi, pods: '110' }
+      {{ with .metadata.annotations }}{{ with index . "kubelet-port" }}
+      addresses: [{ type: InternalIP, address: 127.0.0.1 }]
+      daemonEndpoints: { kubeletEndpoint: { Port: {{ . }} } }
+      {{ end }}{{ end }}
       nodeInfo: { kubeletVersion: v1.34.1 }
 ---
 apiVersion: kwok.x-k8s.io/v1alpha1

@@ -14,6 +14,7 @@ import { buildKwok } from './build-kwok.ts';
  */
 export async function startCluster(
   opened: AsyncDisposableStack,
+  kwokFlags: readonly string[] = [],
 ): Promise<{ readonly kube: KubeClient; readonly kubeconfig: string }> {
   const [program, kwok] = [await buildControlPlane(), await buildKwok()];
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-cluster-'));
@@ -45,6 +46,12 @@ export async function startCluster(
   opened.defer(startPart(program, ['controller-manager', ...alone, controllers], directory));
   opened.defer(startPart(program, ['scheduler', ...alone], directory));
   const stages = `--config=${resolve('test/peers/kwok/stages.yaml')}`;
-  opened.defer(startPart(kwok, [access, stages, '--manage-all-nodes', '--node-lease-duration-seconds=40'], directory));
+  opened.defer(
+    startPart(
+      kwok,
+      [access, stages, ...kwokFlags, '--manage-all-nodes', '--node-lease-duration-seconds=40'],
+      directory,
+    ),
+  );
   return { kube, kubeconfig };
 }

@@ -1,0 +1,61 @@
+import { defineFault } from '../../../core/fault.ts';
+import { type Millis, seconds } from '../../../core/values/millis.ts';
+import type { KubeClient } from '../../kube/kube-client.ts';
+import { dig, digList, type KubeObject } from '../../kube/kube-object.ts';
+import { isSuccess } from '../../kube/kube-transport.ts';
+import { answerOfProgram, type ServicePath } from '../../kube/service-proxy.ts';
+
+const securePort = 3371;
+
+/** Where Piraeus mounts them, whatever their Secrets are called. */
+const keys = Object.entries({ cacert: 'ca.crt', cert: 'tls.crt', key: 'tls.key' }).flatMap(([flag, file]) => [
+  `--${flag}`,
+  `/etc/linstor/client/${file}`,
+]);
+
+const silent = defineFault<{ why: string }>('kube/linstor-silent', {
+  kind: 'environment',
+  title: ({ why }) => `LINSTOR's controller does not tell: ${why}`,
+  state: () => 'What state its volumes are in is not known.',
+  remedy: () => 'Wait, it may be starting. If it stays so, see the pods of the Deployment linstor-controller.',
+});
+
+/** The Service has this port only with `apiTLS` in the LinstorCluster. */
+export const wantsCertificates = (service: KubeObject): boolean =>
+  digList(service, 'spec', 'ports').some((one) => dig(one, 'port') === securePort);
+
+/** Asks LINSTOR from within its controller's pod, which has the keys of a client. Fault `kube/linstor-silent`. */
+export function throughController(kube: KubeClient): Pick<KubeClient, 'askService' | 'sendToService'> {
+  const request = async (
+    { name, namespace, path }: ServicePath,
+    {
+      method = 'POST',
+      body,
+      deadline,
+    }: { readonly method?: string; readonly body?: object | undefined; readonly deadline: Millis },
+    signal?: AbortSignal,
+  ) => {
+    const pod = (await kube.list('v1', 'Pod', namespace, signal)).find((one) => serves(one, name))?.metadata.name;
+    if (pod === undefined) throw silent({ why: 'none of its pods is ready' });
+    const words = [
+      ...['curl', '--silent', '--show-error', '--noproxy', '*', '--max-time', String(deadline / 1000), ...keys],
+      ...(body === undefined ? [] : ['--header', 'Content-Type: application/json', '--data-raw', JSON.stringify(body)]),
+      ...['--write-out', '%{http_code}', '--request', method, `https://${name}:${securePort}${path}`],
+    ];
+    const said = await kube.exec({ namespace, pod, container: name, words, deadline }, signal);
+    const reply = { code: Number(said.slice(-3)), body: said.slice(0, -3) };
+    return { isAccepted: isSuccess(reply.code), answer: answerOfProgram(reply, `ask LINSTOR for ${path}`) };
+  };
+  return {
+    sendToService: request,
+    async askService(service, signal) {
+      const { isAccepted, answer } = await request(service, { method: 'GET', deadline: seconds(30) }, signal);
+      if (!isAccepted) throw silent({ why: `it refuses ${service.path}` });
+      return answer;
+    },
+  };
+}
+
+const serves = (pod: KubeObject, component: string): boolean =>
+  dig(pod, 'metadata', 'labels', 'app.kubernetes.io/component') === component &&
+  digList(pod, 'status', 'conditions').some((one) => dig(one, 'type') === 'Ready' && dig(one, 'status') === 'True');
