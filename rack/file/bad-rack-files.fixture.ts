@@ -350,10 +350,5 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       (text) => withPlatform('without: [linstor, cilium]')(text).replace(/flux:[^]*/, 'flux: { manifest: i }\n'),
       { path: 'flux.source', line: 29, says: /nothing brings a pod network/ },
     ],
-    [
-      'a platform whose machines lack an extension',
-      withPlatform(''),
-      { path: 'talos.schematic', line: 5, says: /lacks the extension siderolabs\/drbd, which linstor/ },
-    ],
     ['what is no YAML', (text) => text.replace('name: lab', 'name: [lab'), { path: '', line: 4, says: /./ }],
   ];

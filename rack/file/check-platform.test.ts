@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkPatches, kernelModules } from '../../talos/index.ts';
+import { checkPatches, installerExtensions, kernelModules } from '../../talos/index.ts';
 import { rackText } from '../../test/catalog/rack-text.ts';
 import { loadRackFile } from './load-rack-file.ts';
 
@@ -22,7 +22,6 @@ describe('the platform of a rack file', () => {
     ['Cozystack in another domain', { ...cozy, cluster: {} }, /allowed: cozy\.local/],
     ['Cozystack on flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, /brings a pod network/],
     ['Cozystack and a source', { ...cozy, ...here }, /allowed: no source/],
-    ['Cozystack without DRBD', { ...cozy, talos: { version: 'v1.13.9' } }, /siderolabs\/drbd/],
     [
       'values that Cozystack would not get',
       { ...cozy, platform: { ...cozy.platform, values: { cilium: {} } } },
@@ -30,6 +29,15 @@ describe('the platform of a rack file', () => {
     ],
   ])('is refused with %s', async (_, keys, says) => {
     await expect(load(keys)).rejects.toThrow(says);
+  });
+
+  it.each([
+    [{}, expect.arrayContaining(['drbd'])],
+    [{ installer: 'registry.lab/talos' }, undefined],
+    [{ schematic: 'a'.repeat(64) }, undefined],
+  ])('brings its extensions, but not into an image that is named: %j', async (talos, extensions) => {
+    const { spec } = await load({ ...cozy, talos: { version: 'v1.13.9', ...talos } });
+    expect(installerExtensions(spec)).toEqual(extensions);
   });
 
   it.each([

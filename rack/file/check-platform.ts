@@ -20,20 +20,7 @@ export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
     ...(isCozystack(spec) ? cozystackProblems(spec) : sourceProblems(spec, components)),
     ...mirrorProblems(spec, components),
     ...subnetProblems(spec),
-    ...extensionProblems(spec),
   ];
-}
-
-function extensionProblems(spec: RackSpec): PlatformProblem[] {
-  const { schematic, installer } = spec.talos;
-  // An id or an installer of one's own may have anything built in.
-  if (typeof schematic === 'string' || installer !== undefined) return [];
-  const built = schematic?.customization?.systemExtensions?.officialExtensions ?? [];
-  return nodeNeeds(spec).flatMap(({ id, extensions = [] }) =>
-    extensions
-      .filter((extension) => !built.includes(extension))
-      .map((extension) => ({ path: ['talos', 'schematic'], message: lacks(extension, id) })),
-  );
 }
 
 /** A cluster has its subnets for life. */
@@ -99,9 +86,3 @@ function withoutSource({ cluster }: RackSpec, components: readonly Component[]):
     ? []
     : [{ path, message: `${what}; allowed: a source, or ${own.id} under platform.without` }];
 }
-
-const lacks = (extension: string, component: string | undefined) =>
-  component === undefined
-    ? `lacks the extension ${extension}, which the pools need; allowed: it, under customization.systemExtensions.officialExtensions`
-    : `lacks the extension ${extension}, which ${component} of the platform needs; allowed: ` +
-      `customization: { systemExtensions: { officialExtensions: [${extension}] } }, or ${component} under platform.without`;

@@ -4,6 +4,7 @@ import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { platformProblems } from './check-platform.ts';
 import { describeIssue } from './describe-issue.ts';
+import { withNeededExtensions } from './needed-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 import { rackFileInvalid } from './rack-file-faults.ts';
 
@@ -33,7 +34,7 @@ export function parseRackDocument(document: RackDocument): RackFile {
         .map(({ path, message }) => ({ place: place(path), message })),
     );
   }
-  const spec = parsed.data;
+  const spec = withNeededExtensions(parsed.data);
   const platform = platformProblems(spec).map(({ path, message }) => ({ place: place(path), message }));
   if (platform.length > 0) throw refusal(file, platform);
   // Talos reads other things from some texts than a YAML reader of today does: it gets them as they were written.

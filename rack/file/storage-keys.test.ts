@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { platformLayers } from '../../cluster/index.ts';
-import { checkPatches, kernelModules } from '../../talos/index.ts';
+import { checkPatches, installerExtensions, kernelModules } from '../../talos/index.ts';
 import { rack } from './bad-rack-files.fixture.ts';
 import { parseRackFile } from './parse-rack-file.ts';
 import { withPlatformPatches } from './platform-patches.ts';
@@ -47,6 +47,13 @@ describe('pools in a rack file', () => {
     },
   );
 
+  it.each([
+    ['siderolabs/i915', ['i915', 'drbd', 'zfs']],
+    ['siderolabs/zfs, siderolabs/drbd', ['zfs', 'drbd']],
+  ])('bring the extensions that %s lack, behind these', (extensions, all) => {
+    expect(installerExtensions(parse(both, agent, { extensions }))).toEqual(all);
+  });
+
   it('need no DRBD when they are local', () => {
     const spec = parse(`{ ${disks} }`, `${agent}storage: { driver: local }`, { extensions: 'siderolabs/zfs' });
     expect(kernelModules(spec, spec.machines[0]!)).toEqual(['dm-thin-pool']);
@@ -70,7 +77,6 @@ describe('pools in a rack file', () => {
     [/machines\[1\].*lvm-thin here and zfs elsewhere/, `{ kind: zfs, ${disks} }`, '', { others: '{ serial: A }' }],
     [/mirror: is not made of lvm/, `{ kind: lvm, mirror: true, ${disks} }`],
     [/mirror: is set up by the node agent/, both],
-    [/lacks the extension siderolabs\/zfs/, both, agent, { extensions: 'siderolabs/drbd' }],
     [/storage\.replicas: .*at most 2/, '{ serial: A }', 'storage: { replicas: 3 }'],
     [/no address in storage\.network/, '{ serial: A }', 'storage: { network: 10.40.0.0/24 }'],
     [/replicas: has no meaning/, both, `${agent}storage: { driver: local, replicas: 2 }`],

@@ -1,6 +1,7 @@
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { kernelModulesIn } from '../../../talos/index.ts';
+import { installerExtensions, kernelModulesIn } from '../../../talos/index.ts';
 import { readConfig } from '../../diff/read-running.ts';
+import { drbdDevices } from '../../gates/drbd-devices.ts';
 import type { SeenMachine } from '../systems/look-at-systems.ts';
 import { newsOf, type ReleaseFacts, releaseNeeds, releaseNotReady } from './release-needs.ts';
 
@@ -19,6 +20,11 @@ export async function ensureReleaseReady(rack: OpenRack, machines: readonly Seen
       ...{ from, to, usesIpvs },
       kubernetes: nodes.get(entry.name) ?? rack.options.rackFile.spec.kubernetes.version,
       extensions: image?.extensions ?? [],
+      nextExtensions: installerExtensions(rack.options.rackFile.spec),
+      inUse: [
+        ...(drbdDevices(observation).length > 0 ? ['drbd'] : []),
+        ...(observation.disks.some(({ signatures }) => /zfs/i.test(signatures.join())) ? ['zfs'] : []),
+      ],
       modules: [],
     };
     // Most releases need no module, and then no config has to be read.

@@ -14,6 +14,10 @@ export interface ReleaseFacts {
   /** Of its kubelet. */
   readonly kubernetes: string;
   readonly extensions: readonly string[];
+  /** Those that it gets; absent where its installer does not tell. */
+  readonly nextExtensions?: readonly string[] | undefined;
+  /** The extensions without which it could not read what is on its disks. */
+  readonly inUse?: readonly string[];
   /** The kernel modules that the config that it uses has Talos load. */
   readonly modules: readonly string[];
   /** kube-proxy balances by IPVS. */
@@ -38,6 +42,16 @@ export const releaseNeeds: readonly ReleaseNeed[] = [
       const runs = minorNumber(kubernetes);
       if (runs >= oldest && runs <= newest) return undefined;
       return `runs Kubernetes ${kubernetes}, and Talos ${to} takes v1.${oldest} to v1.${newest}: change that first`;
+    },
+  },
+  {
+    // They follow from the pools and the platform, and go when those leave the rack file.
+    id: 'storage-extensions',
+    missing({ extensions, nextExtensions = extensions, inUse = [] }) {
+      const lost = inUse.find((one) => extensions.includes(one) && !nextExtensions.includes(one));
+      return (
+        lost && `keeps data by ${lost}, which its next Talos would lack: name siderolabs/${lost} in talos.schematic`
+      );
     },
   },
   {
