@@ -1,7 +1,7 @@
 import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { usualPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
-import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Pins, pinsOf } from '../charts/pins.ts';
 
 /** The pools of one name. */
@@ -10,6 +10,8 @@ export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
   /** How many machines have one, and the names of those that are known yet. */
   readonly nodes: number;
   readonly machines: readonly string[];
+  /** In how many failure domains they stand; 0 unless the rack file says it of each. */
+  readonly zones: number;
 }
 
 /** What the values of a component may depend on. Equal facts give equal objects. */
@@ -44,7 +46,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
   const { cluster, platform, machines, classes = {} } = spec;
   const ids = new Set(components.map(({ id }) => id));
   const runs = (role: string | undefined) => role === 'worker' || cluster.scheduleOnControlPlanes;
-  type Kind = PoolOwner & { readonly role?: string | undefined };
+  type Kind = PoolOwner & Pick<MachineSpec, 'failureDomain'> & { readonly role?: string | undefined };
   const count = (fits: (kind: Kind) => boolean) => {
     const named = machines.filter(fits).length;
     const toChoose = Object.entries(classes).map(([name, { count: wanted = 0, ...kind }]) =>
@@ -57,11 +59,18 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
   const kinds = new Map(
     [...machines, ...Object.values(classes)].flatMap(poolsOf).map(({ name, kind }) => [name, kind]),
   );
+  const zoneOf = ({ failureDomain }: Kind) => failureDomain?.rack ?? failureDomain?.pdu;
+  const zonesWith = (name: string) => {
+    const all = new Set([...machines, ...Object.values(classes)].map(zoneOf));
+    const used = [...all].filter((zone) => count((kind) => zoneOf(kind) === zone && withPool(name)(kind)) > 0);
+    return used.includes(undefined) ? 0 : used.length;
+  };
   const pools = [...kinds].map(([name, kind]) => ({
     name,
     kind,
     isLocal: spec.storage?.driver === 'local',
     nodes: count(withPool(name)),
+    zones: zonesWith(name),
     machines: machines.filter(withPool(name)).map((one) => one.name),
   }));
   return {

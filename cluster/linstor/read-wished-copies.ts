@@ -4,10 +4,16 @@ import { findLinstor } from './find-linstor.ts';
 
 export interface WishedCopies {
   readonly count: number;
-  /** Somebody has said where they may lie: on different racks, say. */
+  /** Where no two may share a failure domain: that of each node that has one. */
+  readonly zones?: ReadonlyMap<string, string>;
+  /** Somebody has said more of where they may lie. */
   readonly hasRules: boolean;
 }
 
+/** As Piraeus hands the label of a node on to LINSTOR. */
+const zone = 'Aux/topology/topology.kubernetes.io/zone';
+
+const nodes = z.array(z.object({ name: z.string(), props: z.record(z.string(), z.string()).default({}) }));
 const definitions = z.array(z.object({ name: z.string(), resource_group_name: z.string().optional() }));
 const groups = z.array(
   z.object({ name: z.string(), select_filter: z.looseObject({ place_count: z.number().optional() }).default({}) }),
@@ -21,12 +27,20 @@ export async function readWishedCopies(
   const wished = new Map<string, WishedCopies>();
   const linstor = await findLinstor(kube, signal);
   if (linstor === undefined) return wished;
+  const zones = new Map(
+    (await linstor.ask('/v1/nodes', nodes)).flatMap(({ name, props }) =>
+      props[zone] === undefined ? [] : [[name, props[zone]] as const],
+    ),
+  );
   const ordered = (await linstor.ask('/v1/resource-groups', groups)).filter(({ name }) => name !== 'DfltRscGrp');
   for (const { name, resource_group_name: group } of await linstor.ask('/v1/resource-definitions', definitions)) {
     const filter = ordered.find((one) => one.name === group)?.select_filter;
     if (filter?.place_count === undefined) continue;
-    const hasRules = Object.keys(filter).some((key) => /replicas_on|not_place_with|node_name_list/.test(key));
-    wished.set(name, { count: filter.place_count, hasRules });
+    const rules = Object.entries(filter).filter(
+      ([key, rule]) => /replicas_on|not_place_with|node_name_list/.test(key) && Object.keys(rule ?? {}).length > 0,
+    );
+    const isApart = JSON.stringify(rules) === JSON.stringify([['replicas_on_different', [zone]]]);
+    wished.set(name, { count: filter.place_count, hasRules: rules.length > 0 && !isApart, ...(isApart && { zones }) });
   }
   return wished;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { linstorOrders, type StorageReading } from '../../../cluster/index.ts';
+import { type KubeClient, linstorOrders, readWishedCopies, type StorageReading } from '../../../cluster/index.ts';
 import { linstorReading } from '../../../test/recorded/recorded-storage.ts';
 import { planCopies } from './plan-copies.ts';
 
@@ -32,3 +32,31 @@ it('promises the room of a pool only once', () => {
     short: [expect.stringMatching(/^vol2 .* room/)],
   });
 });
+
+const zone = 'Aux/topology/topology.kubernetes.io/zone';
+
+it.each([
+  [['a', 'b', 'c'], [], ['n2', 'n3']],
+  [['a', 'a', 'c'], [], ['n3']],
+  [['a', 'b', 'b'], [], ['n2']],
+  [['a', undefined, 'c'], [], ['n3']],
+  [['a', 'b', 'c'], ['Aux/site'], []],
+])(
+  'in the failure domains %j, with the further rules %j, gives a copy on n1 others on %j',
+  async (zones, same, nodes) => {
+    const answers: Record<string, unknown> = {
+      '/v1/nodes': zones.map((one, at) => ({ name: `n${at + 1}`, props: one && { [zone]: one } })),
+      '/v1/resource-definitions': [{ name: 'vol1', resource_group_name: 'sc' }],
+      '/v1/resource-groups': [
+        { name: 'sc', select_filter: { place_count: 3, replicas_on_different: [zone], replicas_on_same: same } },
+      ],
+    };
+    const wished = await readWishedCopies({
+      list: async () => [{ metadata: { name: 'linstor-controller' } }],
+      askService: async ({ path }: { path: string }) => answers[path],
+    } as unknown as KubeClient);
+    const pools = whole.pools.map((pool) => ({ ...pool, freeBytes: 2 * 10 ** 9 }));
+    const { orders } = planCopies({ ...whole, pools, replicas: whole.replicas.slice(0, 1) }, wished);
+    expect(orders.map(({ node }) => node)).toEqual(nodes);
+  },
+);

@@ -48,7 +48,7 @@ export function planCopies(
   const freeOf = (pool: StoragePool) => (pool.freeBytes ?? 0) - (promised.get(pool) ?? 0);
   for (const [resource, parts] of Map.groupBy(replicas, (one) => one.resource)) {
     const copies = parts.filter(({ isDiskless }) => !isDiskless);
-    const { count = 0, hasRules = false } = wished.get(resource) ?? {};
+    const { count = 0, hasRules = false, zones } = wished.get(resource) ?? {};
     const [model] = copies;
     const lacking = count - copies.length;
     if (model?.hasDrbd !== true || lacking <= 0 || resourceTroubles(parts, nodes).length > 0) continue;
@@ -57,10 +57,11 @@ export function planCopies(
       .filter(({ name, node }) => name === model.volumes[0]?.pool && copies.every((one) => one.node !== node))
       .filter((pool) => !hasRules && freeOf(pool) >= bytes * margin)
       .toSorted((one, other) => freeOf(other) - freeOf(one))
+      .filter((pool, at, all) => isApart(pool, [...copies, ...all.slice(0, at)], zones))
       .slice(0, lacking);
     if (places.length < lacking)
       short.push(
-        `${resource} has ${copies.length} of ${count} copies, and ${hasRules ? 'rules for their places that only LINSTOR follows' : 'too few pools have room for it'}`,
+        `${resource} has ${copies.length} of ${count} copies, and ${hasRules ? 'rules for their places that only LINSTOR follows' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have room for it`}`,
       );
     for (const pool of places) {
       const { node, name } = pool;
@@ -76,3 +77,6 @@ export function planCopies(
   }
   return { orders, short };
 }
+
+const isApart = ({ node }: StoragePool, others: readonly Pick<Replica, 'node'>[], zones: WishedCopies['zones']) =>
+  zones === undefined || (zones.has(node) && others.every((other) => zones.get(other.node) !== zones.get(node)));

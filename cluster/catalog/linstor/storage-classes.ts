@@ -16,9 +16,10 @@ export const storageClasses = ({
   pools,
   copies,
 }: Pick<PlatformFacts, 'storageNodes' | 'pools' | 'copies'>): readonly KubeObject[] => [
-  ...[{ name: usualPool, nodes: storageNodes }, ...pools.filter(({ name }) => name !== usualPool)].flatMap((pool) =>
-    classesOf(pool, copies),
-  ),
+  ...[
+    pools.find(({ name }) => name === usualPool) ?? { name: usualPool, nodes: storageNodes, zones: 0 },
+    ...pools.filter(({ name }) => name !== usualPool),
+  ].flatMap((pool) => classesOf(pool, copies)),
   {
     apiVersion: 'snapshot.storage.k8s.io/v1',
     kind: 'VolumeSnapshotClass',
@@ -28,7 +29,10 @@ export const storageClasses = ({
   },
 ];
 
-function classesOf({ name, nodes }: Pick<PoolFacts, 'name' | 'nodes'>, copies: number): readonly KubeObject[] {
+function classesOf(
+  { name, nodes, zones }: Pick<PoolFacts, 'name' | 'nodes' | 'zones'>,
+  copies: number,
+): readonly KubeObject[] {
   const pool = { [`${driver}/storagePool`]: name };
   const onOneNode = { ...pool, [`${driver}/layerList`]: 'storage', [`${driver}/allowRemoteVolumeAccess`]: 'false' };
   const onSeveral = {
@@ -36,6 +40,8 @@ function classesOf({ name, nodes }: Pick<PoolFacts, 'name' | 'nodes'>, copies: n
     [`${driver}/layerList`]: 'drbd storage',
     [`${driver}/autoPlace`]: String(Math.min(copies, nodes)),
     [`${driver}/allowRemoteVolumeAccess`]: 'true',
+    // LINSTOR makes no volume against this rule, and the tie-breaker of two copies needs a third domain.
+    ...(zones >= Math.max(copies, 3) && { [`${driver}/replicasOnDifferent`]: 'topology.kubernetes.io/zone' }),
     ...property('auto-quorum', 'suspend-io'),
     ...property('Resource/on-no-data-accessible', 'suspend-io'),
     ...property('Resource/on-suspended-primary-outdated', 'force-secondary'),
