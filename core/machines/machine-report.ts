@@ -61,6 +61,7 @@ const disk = z.strictObject({
   model: text.optional(),
   serial: text.optional(),
   wwid: text.optional(),
+  slot: text.optional(),
   transport: text.optional(),
   rotational: z.boolean(),
   readOnly: z.boolean(),

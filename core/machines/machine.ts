@@ -68,6 +68,8 @@ export interface Disk {
   readonly model?: string;
   readonly serial?: string;
   readonly wwid?: string;
+  /** Where it is plugged in, as `/dev/disk/by-path` names that: the next disk there has the same. */
+  readonly slot?: string;
   /** `nvme`, `sata`, `virtio`, …; empty for what is not a physical disk. */
   readonly transport?: string;
   readonly rotational: boolean;

@@ -58,7 +58,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'an unknown key of a disk selector',
       (text) => text.replace('model: PM9A3', 'modell: PM9A3'),
-      { path: 'machines[1].disk.modell', line: 27, says: /unknown key; allowed here: serial, wwid, model/ },
+      { path: 'machines[1].disk.modell', line: 27, says: /unknown key; allowed here: serial, wwid, slot, model/ },
     ],
     [
       'a machine to wake without a MAC address',

@@ -17,6 +17,13 @@ const clues: readonly Clue[] = [
       ? undefined
       : `It fits ${pathsOf(stored)}, which storage of the rack file keeps for data.`;
   },
+  ({ except = [], slot }, disks) => {
+    const bare = disks.filter((disk) => disk.slot === undefined);
+    const isAsked = slot !== undefined || except.some((wish) => wish.slot !== undefined);
+    return isAsked && bare.length > 0
+      ? `The rack file names slots, and Talos shows none of ${pathsOf(bare)}.`
+      : undefined;
+  },
   ({ serial }, disks) => {
     const bare = disks.filter((disk) => disk.serial === undefined);
     if (serial === undefined || bare.length === 0 || disks.some((disk) => disk.serial === serial)) return undefined;

@@ -48,7 +48,7 @@ const aMachine: readonly ServedResource[] = [
   { type: 'AddressStatuses.net.talos.dev', id: 'x', yaml: 'address: 10.0.0.51/24\nlinkName: enp1s0\n' },
   disk(
     'sda',
-    'dev_path: /dev/sda\nsize: 480103981056\nreadonly: false\ncdrom: false\nmodel: M\nserial: "0123"\nwwid: naa.5\ntransport: sata\n',
+    'dev_path: /dev/sda\nsize: 480103981056\nreadonly: false\ncdrom: false\nmodel: M\nserial: "0123"\nwwid: naa.5\nsymlinks: [/dev/disk/by-id/x, /dev/disk/by-path/pci-0000:00:1f.2-ata-1.0, /dev/disk/by-path/pci-0000:00:1f.2-ata-1]\ntransport: sata\n',
   ),
   disk('sdb', 'dev_path: /dev/sdb\nsize: 1000\nrotational: true\nreadonly: true\ntransport: sas\n'),
   disk('sr0', 'dev_path: /dev/sr0\nsize: 1000\ncdrom: true\ntransport: sata\n'),
@@ -143,6 +143,7 @@ describe('openReading', () => {
           model: 'M',
           serial: '0123',
           wwid: 'naa.5',
+          slot: 'pci-0000:00:1f.2-ata-1.0',
           transport: 'sata',
           rotational: false,
           readOnly: false,

@@ -181,6 +181,11 @@ const isDisk = ({ id, spec }: DiskResource): boolean => !spec.cdrom && !/^(loop|
 
 function diskOf({ id, spec }: DiskResource): Omit<Disk, 'signatures'> {
   const { dev_path: path = `/dev/${id}`, size, model, serial, wwid, transport, rotational, readonly } = spec;
+  // A SATA disk has two: `ata-1`, and `ata-1.0`, which tells it from others behind that port.
+  const slot = spec.symlinks
+    .flatMap((link) => /^\/dev\/disk\/by-path\/([\w:.-]{1,200})$/.exec(link)?.[1] ?? [])
+    .toSorted()
+    .at(-1);
   return {
     name: id,
     path,
@@ -188,6 +193,7 @@ function diskOf({ id, spec }: DiskResource): Omit<Disk, 'signatures'> {
     ...(model === undefined ? {} : { model }),
     ...(serial === undefined ? {} : { serial }),
     ...(wwid === undefined ? {} : { wwid }),
+    ...(slot === undefined ? {} : { slot }),
     ...(transport === undefined ? {} : { transport }),
     rotational,
     readOnly: readonly,

@@ -19,7 +19,7 @@ import { MemoryFiles } from './memory-files.ts';
 import { storageCluster } from './storage-cluster.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
-/** An empty disk of 1 TB at `/dev/NAME`, whose serial is its name, and whose model is the first letter of that. */
+/** An empty disk of 1 TB at `/dev/NAME`, whose serial is its name, and whose model is the first letter of that. `a1` and `a1new` go into the slot `bay-a1`. */
 export const emptyDisk = (name: string, sizeBytes = 10n ** 12n): SimDisk =>
   new SimDisk({
     name,
@@ -116,6 +116,7 @@ export class StorageRack {
       disks: this.disksOf(name).map(({ hardware, signatures }) => ({
         ...hardware,
         wwid: `${name}.${hardware.name}`,
+        slot: `bay-${hardware.name.slice(0, 2)}`,
         readOnly: false,
         signatures: signatures.map((one) => one.name),
       })),

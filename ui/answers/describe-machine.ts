@@ -120,6 +120,7 @@ function diskLines({
   model,
   serial,
   wwid,
+  slot,
   rotational,
   readOnly,
   signatures,
@@ -133,6 +134,7 @@ function diskLines({
     model,
     serial === undefined ? 'no serial' : `serial ${serial}`,
     wwid === undefined ? undefined : `wwid ${wwid}`,
+    slot === undefined ? undefined : `slot ${slot}`,
   ]);
   if (signatures === undefined) return [known, '  nobody has read yet what is on it'];
   return [

@@ -13,6 +13,11 @@ const wishes = z.strictObject({
     .min(1)
     .optional()
     .describe('World Wide Identifier as Talos shows it, such as eui.0025… or naa.5000…; USB disks have none.'),
+  slot: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('Where it is plugged in, as describe machine shows it, such as pci-0000:00:04.0-nvme-1.'),
   model: z
     .string()
     .min(1)
@@ -34,7 +39,7 @@ const wishes = z.strictObject({
 /** What an operator says of a disk; every key has to fit. */
 export const diskSelector = wishes
   .refine((selector) => Object.values(selector).some((wish) => wish !== undefined), {
-    error: 'must name at least one of serial, wwid, model, transport, minSizeGB, maxSizeGB',
+    error: 'must name at least one of serial, wwid, model, transport, minSizeGB, maxSizeGB, slot',
     // Otherwise a pool with a mistake would be reported as a selector with unknown keys.
     abort: true,
   })

@@ -20,7 +20,9 @@ const gigabyte = 1_000_000_000;
 export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): DiskResolution {
   const candidates = disks.filter((disk) => !disk.readOnly && disk.transport !== undefined);
   const { except = [] } = selector;
-  const isForStorage = (disk: Disk) => except.some((wish) => fits(wish, disk));
+  // Talos lists a disk before its links: one whose slot is not known may be in any.
+  const isForStorage = (disk: Disk) =>
+    except.some((wish) => fits(disk.slot === undefined ? { ...wish, slot: undefined } : wish, disk));
   const fitting = candidates.filter((disk) => fits(selector, disk) && !isForStorage(disk));
   const [disk] = fitting;
   if (disk === undefined) return { kind: 'none', disks: candidates };
@@ -48,10 +50,11 @@ export function idOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
 }
 
 function fits(selector: DiskWish, disk: Disk): boolean {
-  const { serial, wwid, model, transport, minSizeGB, maxSizeGB } = selector;
+  const { serial, wwid, slot, model, transport, minSizeGB, maxSizeGB } = selector;
   return (
     (serial === undefined || disk.serial === serial) &&
     (wwid === undefined || disk.wwid === wwid) &&
+    (slot === undefined || disk.slot === slot) &&
     (model === undefined || disk.model === model) &&
     (transport === undefined || disk.transport === transport) &&
     (minSizeGB === undefined || disk.sizeBytes >= BigInt(Math.ceil(minSizeGB * gigabyte))) &&

@@ -108,6 +108,7 @@ export const resourceKinds = {
       wwid: exactText,
       transport: exactText,
       rotational: exactFlag,
+      symlinks: texts,
     }),
   ),
   blockDevices: kind(
