@@ -118,6 +118,8 @@ async function makeInitrd(folder: string): Promise<string> {
   await bundleProgram('test/kernel/guest-program.ts', join(own, 'guest-program.mjs'));
   await copyFile(join(import.meta.dirname, 'guest-init.sh'), join(guest, 'init'));
   await chmod(join(guest, 'init'), 0o755);
+  await copyFile(join(import.meta.dirname, 'zpool.sh'), join(own, 'zpool.sh'));
+  await chmod(join(own, 'zpool.sh'), 0o755);
   const kernel = basename(await linuxKernel('amd64')).replace('vmlinuz-', '');
   const place = join(guest, 'usr', 'lib', 'modules', kernel);
   await mkdir(place, { recursive: true });

@@ -20,7 +20,7 @@ const serials = [
   'POOL1',
   'POOL2',
   'POOL3',
-  ...['M1', 'M2', 'M3', 'M4', 'MORE', 'Z1', 'Z2'],
+  ...['M1', 'M2', 'M3', 'M4', 'MORE', 'Z1', 'Z2', 'Z3', 'Z4', 'Z5', 'Z6', 'MD'],
 ];
 /** The kernel finds them in an order of its own. */
 const names = new Map<string, string>();
@@ -218,7 +218,7 @@ describe('the node agent on a real kernel', () => {
     });
     // The only ZFS that Debian has for this kernel, where Talos has its own.
     await guest.shell(
-      'mkdir -p /usr/local/sbin /var/lock /var/run && ln -s /usr/sbin/zpool /usr/local/sbin && zfs-fuse --no-kstat-mount </dev/null >/dev/null 2>&1; until zpool list; do sleep 0.5; done',
+      'mkdir -p /usr/local/sbin /var/lock /var/run && ln -s /usr/lib/guest/zpool.sh /usr/local/sbin/zpool && zfs-fuse --no-kstat-mount </dev/null >/dev/null 2>&1; until zpool list; do sleep 0.5; done',
     );
     const pool = { kind: 'zfs', group: 'local_z', volume: 'none', mirror: true, isLocal: true };
     expect(await guest.order({ do: 'make', pool, disks: wanted('Z1', 'Z2') })).toEqual({
@@ -230,5 +230,27 @@ describe('the node agent on a real kernel', () => {
       state: 'absent',
       obstacles: [`${diskOf('Z1')} is not empty`],
     });
+  });
+
+  it('tells an array and a ZFS pool that lack a disk', async () => {
+    await guest.shell(
+      `mdadm --create /dev/md1 --run --metadata=1.2 --level=1 --raid-devices=2 ${diskOf('MD')} missing && zpool offline local_z ${diskOf('Z1')}`,
+    );
+    expect(await guest.order({ do: 'examine' })).toMatchObject({
+      groups: expect.arrayContaining([
+        { what: 'array md1', troubles: ['lacks a disk'] },
+        { what: 'zpool local_z', troubles: ['is DEGRADED'] },
+      ]) as unknown,
+    });
+  });
+
+  it('replaces the lost half of a ZFS mirror and the living one, adds a pair, and keeps what is in it', async () => {
+    const pool = { kind: 'zfs', group: 'local_z', volume: 'none', mirror: true, isLocal: true };
+    await guest.shell('zfs create local_z/kept');
+    for (const disks of [wanted('Z3', 'Z4'), wanted('Z3', 'Z4', 'Z5', 'Z6')])
+      expect(await guest.order({ do: 'arrange', pool, disks })).toEqual(arranged);
+    expect(await guest.shell('zfs list local_z/kept && zpool status')).toMatch(
+      /state: ONLINE[^]*mirror-1[^]*No known data errors/,
+    );
   });
 });

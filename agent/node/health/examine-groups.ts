@@ -13,11 +13,13 @@ export interface GroupHealth {
 export async function examineGroups(world: NodeWorld, reading: NodeReading): Promise<readonly GroupHealth[]> {
   const [program, ...args] = zpool('list', '-H', '-o', 'name,health');
   // A node without ZFS prints nothing.
-  const { output } = await world.run(program, args, seconds(30));
+  const { exitCode, output } = await world.run(program, args, seconds(30));
+  const isZfsSilent = exitCode !== 0 && (await world.readText('/sys/module/zfs/initstate')) !== undefined;
   const mdstat = (await world.readText('/proc/mdstat')) ?? '';
   const targets = await world.run('dmsetup', ['status', '--noflush', '--target', 'raid'], seconds(30));
   return [
     ...volumeGroups(reading),
+    ...(isZfsSilent ? [{ what: 'zpool', troubles: ['does not answer'] }] : []),
     // A letter for each half: `A` is whole, `a` is being filled, `D` is dead.
     ...[...targets.output.matchAll(/^(\S+): \d+ \d+ raid \S+ \d+ (\S+)/gm)].map(([, name = '', halves = '']) => ({
       what: `mirror ${name}`,

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { nodePrograms } from '../../../test/lab/node/node-programs.ts';
 import { nodeAnswer, RecordedNode } from '../../../test/recorded/recorded-node.ts';
 import { resourceTroubles } from '../../storage/resource-troubles.ts';
 import { parseDrbdEvents } from '../reading/parse-drbd-events.ts';
+import { examineGroups } from './examine-groups.ts';
 import { examineNode } from './examine-node.ts';
 import { parseSmart } from './parse-smart.ts';
 
@@ -23,6 +25,25 @@ describe('examineNode', () => {
       ]) as unknown,
     });
   });
+});
+
+it.each([
+  ['active raid1 sdb[1] sda[0]', ' [2/2] [UU]', []],
+  ['active raid5 sdc[2] sdb[1](F) sda[0]', ' [3/2] [U_U]', ['lacks a disk']],
+  ['inactive sda[0](S)', '', ['lacks a disk']],
+])('says of an array that is %s%s: %j', async (state, disks, troubles) => {
+  const node = new RecordedNode();
+  node.files = { '/proc/mdstat': `md0 : ${state}\n      130048 blocks super 1.2${disks}\n` };
+  expect((await examineNode(node)).groups).toContainEqual({ what: 'array md0', troubles });
+});
+
+it.each([
+  [undefined, [{ what: 'zpool', troubles: ['does not answer'] }]],
+  [127, []],
+])('tells a ZFS that hangs from one that is not there (exit code %s)', async (exitCode, groups) => {
+  const world = { ...nodePrograms([]), run: async () => ({ exitCode, output: '', errors: '' }) };
+  const withModule = { ...world, readText: async () => (exitCode === undefined ? 'live' : undefined) };
+  expect(await examineGroups(withModule, { physical: [], logical: [] } as never)).toEqual(groups);
 });
 
 describe('parseSmart', () => {

@@ -2,6 +2,7 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { keepers } from '../keepers.ts';
 import type { NodeWorld } from '../node-world.ts';
 import type { DiskName, NodePool, PoolAnswer } from '../order.ts';
+import { arrangeZpool } from '../zpools/arrange-zpool.ts';
 import { comparePool } from './compare-pool.ts';
 import { beside } from './pool-commands.ts';
 
@@ -9,12 +10,13 @@ import { beside } from './pool-commands.ts';
 const moving: Millis = minutes(3 * 24 * 60);
 
 /**
- * Takes disks into a pool of LVM that is in use, mends its mirror, moves what lies on other disks to those that stay, and gives these back.
+ * Takes disks into a pool that is in use, mends its mirror, moves what lies on other disks to those that stay, and gives these back.
  * What was begun and broken off goes on. Fault `node/unread`.
  */
 export async function arrangePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
+  if (pool.kind === 'zfs') return arrangeZpool(world, pool, names);
   const before = await comparePool(world, pool, names);
-  if (before.obstacles.length > 0 || pool.kind === 'zfs') return before;
+  if (before.obstacles.length > 0) return before;
   // LVM keeps others out by files, which the container of who makes the volumes has for itself: both have to use the same.
   const { word, absent } = pool.isLocal ? keepers.openebs : keepers.linstor;
   const keeper = await world.findProcess(word);

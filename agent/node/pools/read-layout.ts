@@ -2,7 +2,7 @@ import type { NodeWorld } from '../node-world.ts';
 import type { NodePool } from '../order.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
 import { type NodeReading, say } from '../reading/read-node.ts';
-import { zpool } from './pool-commands.ts';
+import { askZpool } from '../zpools/read-zpool.ts';
 
 /** How a pool is built. */
 export interface Layout {
@@ -46,16 +46,13 @@ export async function readLayout(
 }
 
 async function readZpool(world: NodeWorld, pool: NodePool): Promise<Layout | undefined> {
-  const ask = (...words: string[]) => {
-    const [program, ...args] = zpool(...words);
-    return say(world, program, args);
-  };
-  if (!(await ask('list', '-H', '-o', 'name')).split('\n').includes(pool.group)) return undefined;
-  const status = await ask('status', pool.group);
+  if (!(await askZpool(world, 'list', '-H', '-o', 'name')).split('\n').includes(pool.group)) return undefined;
+  const status = await askZpool(world, 'status', pool.group);
   const [, state = 'without a state'] = /^ *state: (\S+)/m.exec(status) ?? [];
   const misfits = mirrorMisfits(pool, /^\s+mirror-\d/m.test(status));
   return {
-    misfits: state === 'ONLINE' ? misfits : [`${pool.group} is ${state}`, ...misfits],
+    // One that is degraded can be mended.
+    misfits: ['ONLINE', 'DEGRADED'].includes(state) ? misfits : [`${pool.group} is ${state}`, ...misfits],
     degraded: [],
     isUnused: false,
   };

@@ -66,6 +66,15 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
     expect(await rack.run(storageApply)).toMatch(why);
   });
 
+  it('gives a mirror of ZFS another pair', async () => {
+    const pool = { kind: 'zfs', mirror: true };
+    const rack = new StorageRack({ storage, pools: [{ ...pool, disks: a }] });
+    await rack.run(storageApply);
+    rack.rewrite({ storage, pools: [{ ...pool, disks: [a, { model: 'b' }] }] });
+    expect(await rack.run(storageApply)).toBe('done');
+    expect(new Set(groupsOn(rack))).toEqual(new Set([`${driver}_data`]));
+  });
+
   it.each(['lvm-thin', 'zfs'])(
     'wipes old disks beside a pool of %s, and never its own, whatever fits them now',
     async (kind) => {

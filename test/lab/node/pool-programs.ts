@@ -24,8 +24,14 @@ export function runPoolProgram(disks: readonly SimDisk[], [program = '', ...all]
 
 function runZpool(disks: readonly SimDisk[], named: readonly SimDisk[], args: readonly string[]): string {
   const name = args.find((word) => word.includes('_')) ?? '';
-  if (args[0] === 'create') for (const disk of named) disk.joinZpool(name, args.includes('mirror'));
+  if (args[0] === 'create' || args[0] === 'add')
+    for (const disk of named) disk.joinZpool(name, args.includes('mirror'));
   if (args[0] === 'list') return [...new Set(disks.flatMap(({ layout }) => layout.zpool ?? []))].join('\n');
-  const isMirror = disks.some(({ layout }) => layout.zpool === name && layout.isMirror);
-  return ` state: ONLINE\n${isMirror ? '\t  mirror-0  ONLINE' : ''}`;
+  const members = disks.filter(({ layout }) => layout.zpool === name);
+  const rows = members.flatMap(({ hardware, layout }, at) =>
+    layout.isMirror
+      ? [...(at % 2 === 0 ? [`  mirror-${at / 2}`] : []), `    ${hardware.name}`]
+      : [`  ${hardware.name}`],
+  );
+  return [' state: ONLINE', '\tNAME  STATE', ...[name, ...rows].map((row) => `\t${row}  ONLINE`)].join('\n');
 }
