@@ -1,6 +1,7 @@
 export type { Component } from './catalog/component.ts';
 export { flux } from './catalog/flux/flux.ts';
 export { fluxLacks } from './catalog/flux/flux-lacks.ts';
+export { withNodeAgent } from './catalog/node-agent/with-node-agent.ts';
 export { nodeNeeds } from './catalog/node-needs.ts';
 export { type PlatformProblem, selectComponents } from './catalog/select-components.ts';
 export { storageProblems } from './catalog/storage/storage-problems.ts';

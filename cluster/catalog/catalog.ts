@@ -26,6 +26,7 @@ import { metricsServer } from './metrics-server/metrics-server.ts';
 import { multus } from './multus/multus.ts';
 import { nats } from './nats/nats.ts';
 import { network } from './network/network.ts';
+import { nodeAgent } from './node-agent/node-agent.ts';
 import { nodeExporter } from './node-exporter/node-exporter.ts';
 import { objectstorageController } from './objectstorage-controller/objectstorage-controller.ts';
 import { oncall } from './oncall/oncall.ts';
@@ -51,6 +52,7 @@ export const catalog: readonly Component[] = [
   storage,
   localLvm,
   localZfs,
+  nodeAgent,
   metallb,
   multus,
   ingressNginx,

@@ -28,6 +28,8 @@ export interface PlatformFacts {
   readonly pools: readonly PoolFacts[];
   /** How many copies a replicated volume is to have, where there are machines for them. */
   readonly copies: number;
+  /** Of the node agent. */
+  readonly agentImage: string | undefined;
   /** Ranges for Services of type LoadBalancer. */
   readonly serviceAddresses: readonly string[];
   /** Where charts come from when they do not come from the internet. */
@@ -83,6 +85,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     storageNodes: count(withPool(usualPool)) || nodes,
     pools: pools.filter((pool) => pool.nodes > 0),
     copies: spec.storage?.replicas ?? 3,
+    agentImage: spec.nodeAgent,
     serviceAddresses: platform?.serviceAddresses ?? [],
     mirror: platform?.source,
     pins: pinsOf(spec),

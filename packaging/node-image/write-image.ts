@@ -71,7 +71,10 @@ export async function writeImage(folder: string, facts: ImageFacts): Promise<str
 /** The layer is known by what it is packed, and its content by what it is unpacked. */
 async function writeLayer(root: string, blobs: string): Promise<{ readonly layer: Blob; readonly content: string }> {
   const sameEverywhere = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner', '--format=gnu'];
-  const tar = spawn('tar', ['-c', ...sameEverywhere, '-C', root, '.'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  // It is also run as nobody, whatever the umask of who has built it.
+  const tar = spawn('tar', ['-c', ...sameEverywhere, '--mode=a+rX', '-C', root, '.'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const over = once(tar, 'close');
   const [content, packed] = [counting(), counting()];
   const file = join(blobs, 'layer');

@@ -1,3 +1,4 @@
+import { withNodeAgent } from '../../cluster/index.ts';
 import type { Place } from '../../core/fault.ts';
 import { rackSpecSchema } from '../../core/rack-spec/check-rack-spec.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
@@ -34,7 +35,7 @@ export function parseRackDocument(document: RackDocument): RackFile {
         .map(({ path, message }) => ({ place: place(path), message })),
     );
   }
-  const spec = withNeededExtensions(parsed.data);
+  const spec = withNeededExtensions(withNodeAgent(parsed.data));
   const platform = platformProblems(spec).map(({ path, message }) => ({ place: place(path), message }));
   if (platform.length > 0) throw refusal(file, platform);
   // Talos reads other things from some texts than a YAML reader of today does: it gets them as they were written.

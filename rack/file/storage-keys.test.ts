@@ -59,6 +59,18 @@ describe('pools in a rack file', () => {
     expect(kernelModules(spec, spec.machines[0]!)).toEqual(['dm-thin-pool']);
   });
 
+  it.each([
+    [
+      `${agent}platform: { profile: minimal }`,
+      [{ spec: { template: { spec: { containers: [{ image: 'registry.lab/agent:1' }] } } } }],
+    ],
+    [`${agent}platform: { profile: minimal, without: [node-agent] }`, undefined],
+    ['platform: { profile: minimal }', undefined],
+  ])('have Flux bring the node agent, or not, with %j', (more, objects) => {
+    const layer = platformLayers(parse(`{ ${disks} }`, more)).find(({ id }) => id === 'node-agent');
+    expect({ objects: layer?.objects }).toMatchObject({ objects });
+  });
+
   it('have classes with as many copies as are wished', () => {
     const objects = platformLayers(
       parse(both, `${agent}storage: { replicas: 1 }\nplatform: { profile: minimal }`),
@@ -85,6 +97,7 @@ describe('pools in a rack file', () => {
       both,
       `${agent}storage: { driver: local }\nplatform: { profile: minimal }`,
     ],
+    [/node-agent has no image/, '{ serial: A }', 'platform: { profile: minimal, with: [node-agent] }'],
     [/the pool data, which no machine has/, `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
   ])('are refused with %s', (words, ...file) => {
     expect(() => parse(...file)).toThrow(words);

@@ -88,7 +88,7 @@ describe('the real kube-apiserver', () => {
   it.each([1, 2, 3, 5])(
     'accepts every object of platform, tenants and services, to the last field, for %i nodes',
     async (nodes) => {
-      const rack = rackWith(everything, nodes);
+      const rack = { ...rackWith(everything, nodes), nodeAgent: 'registry.lab/node-agent:1' };
       const layers = platformLayers(rack);
       const kustomizations = layers.map((layer) =>
         layerKustomization(layer, `./platform/${layer.id}`, 'GitRepository'),

@@ -17,6 +17,8 @@ export function storageProblems(spec: RackSpec, components: readonly Component[]
       'platform',
       `keeps its volumes in the pool ${usualPool}, which no machine has; allowed: a pool of that name`,
     );
+  if (has('node-agent') && spec.nodeAgent === undefined)
+    refuse('platform.with', 'node-agent has no image; allowed: one under nodeAgent');
   if (driver !== 'local' || spec.platform === undefined) return problems;
   if (has('linstor')) refuse('storage.driver', 'local leaves LINSTOR no pool; allowed: linstor under platform.without');
   for (const id of new Set(pools.map(({ kind }) => (kind === 'zfs' ? 'local-zfs' : 'local-lvm'))))

@@ -1,0 +1,11 @@
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { nodeAgent } from './node-agent.ts';
+
+/** The rack file with the node agent in its platform, where it names the image and has a profile of ours. */
+export function withNodeAgent(spec: RackSpec): RackSpec {
+  const { platform } = spec;
+  if (spec.nodeAgent === undefined || platform === undefined) return spec;
+  const isSaid = [...platform.with, ...platform.without].includes(nodeAgent.id);
+  if (isSaid || ['none', 'cozystack'].includes(platform.profile)) return spec;
+  return { ...spec, platform: { ...platform, with: [...platform.with, nodeAgent.id] } };
+}
