@@ -7,7 +7,8 @@ export const localLvm: Component = {
   title: 'OpenEBS Local PV LVM',
   purpose: 'volumes on one node in pools of LVM, without LINSTOR',
   license: 'Apache-2.0',
-  chart: { repository: 'https://openebs.github.io/lvm-localpv', name: 'lvm-localpv', version: '1.5.0' },
+  // From 1.8 on it deletes a thin pool with its last volume, and makes the next one small and without a mirror.
+  chart: { repository: 'https://openebs.github.io/lvm-localpv', name: 'lvm-localpv', version: '1.7.0' },
   namespace: { name: 'local-lvm', privileged: true },
   values: () => ({
     analytics: { enabled: false },
@@ -27,12 +28,12 @@ export const localLvm: Component = {
       ),
   needs: ['snapshot-controller'],
   images: [
-    'docker.io/openebs/lvm-driver:1.5.0',
-    'registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.8.0',
-    'registry.k8s.io/sig-storage/csi-provisioner:v3.5.0',
-    'registry.k8s.io/sig-storage/csi-resizer:v1.8.0',
-    'registry.k8s.io/sig-storage/csi-snapshotter:v6.2.2',
-    'registry.k8s.io/sig-storage/snapshot-controller:v6.2.2',
+    'docker.io/openebs/lvm-driver:1.7.0',
+    'registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0',
+    'registry.k8s.io/sig-storage/csi-provisioner:v5.2.0',
+    'registry.k8s.io/sig-storage/csi-resizer:v1.11.2',
+    'registry.k8s.io/sig-storage/csi-snapshotter:v7.0.0',
+    'registry.k8s.io/sig-storage/snapshot-controller:v7.0.0',
   ],
   isKept: true,
 };

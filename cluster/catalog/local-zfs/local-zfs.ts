@@ -7,7 +7,7 @@ export const localZfs: Component = {
   title: 'OpenEBS Local PV ZFS',
   purpose: 'volumes on one node in pools of ZFS, without LINSTOR',
   license: 'Apache-2.0',
-  chart: { repository: 'https://openebs.github.io/zfs-localpv', name: 'zfs-localpv', version: '2.6.0' },
+  chart: { repository: 'https://openebs.github.io/zfs-localpv', name: 'zfs-localpv', version: '2.10.1' },
   namespace: { name: 'local-zfs', privileged: true },
   values: () => ({
     analytics: { enabled: false },
@@ -22,12 +22,12 @@ export const localZfs: Component = {
       .map((pool) => localClass(pool, 'zfs.csi.openebs.io', { poolname: groupOf('local', pool.name), fstype: 'zfs' })),
   needs: ['snapshot-controller'],
   images: [
-    'docker.io/openebs/zfs-driver:2.6.0',
-    'registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.8.0',
-    'registry.k8s.io/sig-storage/csi-provisioner:v3.5.0',
-    'registry.k8s.io/sig-storage/csi-resizer:v1.8.0',
-    'registry.k8s.io/sig-storage/csi-snapshotter:v6.2.2',
-    'registry.k8s.io/sig-storage/snapshot-controller:v6.2.2',
+    'docker.io/openebs/zfs-driver:2.10.1',
+    'registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0',
+    'registry.k8s.io/sig-storage/csi-provisioner:v5.2.0',
+    'registry.k8s.io/sig-storage/csi-resizer:v1.13.2',
+    'registry.k8s.io/sig-storage/csi-snapshotter:v8.2.0',
+    'registry.k8s.io/sig-storage/snapshot-controller:v8.2.0',
   ],
   isKept: true,
 };
