@@ -75,7 +75,7 @@ async function refusalOf(object: KubeObject): Promise<string | undefined> {
     );
 }
 
-describe('the real kube-apiserver', () => {
+describe('the real kube-apiserver', { timeout: 300_000 }, () => {
   /** Most objects are the same however many nodes there are, and are asked about once. */
   const asked = new Set<string>();
   const isNew = (object: KubeObject) => {
@@ -104,7 +104,9 @@ describe('the real kube-apiserver', () => {
       for (const name of new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))) {
         await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
       }
-      const refused = await Promise.all(objects.filter(isNew).map(refusalOf));
+      // One by one: asked all at once, a busy machine answers the last too late.
+      const refused: (string | undefined)[] = [];
+      for (const one of objects.filter(isNew)) refused.push(await refusalOf(one));
       expect(refused.filter((one) => one !== undefined)).toEqual([]);
       expect(objects.length).toBeGreaterThan(100);
     },
