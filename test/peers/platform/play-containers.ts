@@ -4,24 +4,31 @@ import type { ReadyRule } from '../../../cluster/catalog/ready-rule.ts';
 import { objectReadiness } from '../../../cluster/delivery/object-readiness.ts';
 import { digText, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
 import type { KubeTransport } from '../../../cluster/kube/kube-transport.ts';
+import { Fault } from '../../../core/fault.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { definitions } from './stand-ins.ts';
 
 /** No container runs here, so this says of pods and of the operators' objects that they are ready. Their real definitions have to take that. */
 export async function playContainers(client: KubeClient, transport: KubeTransport, signal: AbortSignal): Promise<void> {
-  const rules = catalog.flatMap(({ ready = [] }) => ready);
   while (!signal.aborted) {
-    for (const pod of await client.list('v1', 'Pod')) {
-      if (digText(pod, 'status', 'phase') === 'Pending' && pod.metadata.labels?.['broken'] === undefined)
-        await start(pod, transport);
-    }
-    for (const rule of rules) {
-      // While a definition is taken in, its kind is not listed.
-      for (const object of await client.list(rule.apiVersion, rule.kind).catch(() => [])) {
-        if (objectReadiness(object, [rule]).kind !== 'ready') await report(object, rule, transport);
-      }
-    }
+    // As a kubelet, it outlives an answer that does not come.
+    await playOnce(client, transport).catch((thrown: unknown) => {
+      if (!(thrown instanceof Fault) || thrown.kind !== 'environment') throw thrown;
+    });
     await nodeClock.sleep(seconds(2), signal);
+  }
+}
+
+async function playOnce(client: KubeClient, transport: KubeTransport): Promise<void> {
+  for (const pod of await client.list('v1', 'Pod')) {
+    if (digText(pod, 'status', 'phase') === 'Pending' && pod.metadata.labels?.['broken'] === undefined)
+      await start(pod, transport);
+  }
+  for (const rule of catalog.flatMap(({ ready = [] }) => ready)) {
+    // While a definition is taken in, its kind is not listed.
+    for (const object of await client.list(rule.apiVersion, rule.kind).catch(() => [])) {
+      if (objectReadiness(object, [rule]).kind !== 'ready') await report(object, rule, transport);
+    }
   }
 }
 
