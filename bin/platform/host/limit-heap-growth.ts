@@ -6,8 +6,9 @@ const afterMillis = 2000;
  * is hundreds of megabytes for a thousand machines.
  */
 export function limitHeapGrowth(): void {
-  setTimeout(
-    () => process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=50'),
-    afterMillis,
-  ).unref();
+  setTimeout(() => {
+    process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=50 --expose-gc');
+    // The next limit was set by the old rule, and only a collection sets it anew.
+    process.getBuiltinModule('node:vm').runInNewContext('gc()');
+  }, afterMillis).unref();
 }
