@@ -163,7 +163,7 @@ export const suites: readonly Suite[] = [
     name: 'sim',
     proves: 'the whole command against a simulated rack, killed after every record of its journal',
     when: 'all',
-    takesSeconds: 600,
+    takesSeconds: 900,
     limitMinutes: 45,
     needs: [],
     runs: { project: 'sim', workers: 2 },
