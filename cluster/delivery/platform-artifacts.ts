@@ -19,8 +19,7 @@ export interface Artifact {
 }
 
 /**
- * Everything that the platform of a rack file and its services are made of, each once, with the images in the manifest of `flux`. What operators start later by
- * themselves is not known here.
+ * Everything that the platform of a rack file and its services are made of, each once, with the images in the manifest of `flux`.
  */
 export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): readonly Artifact[] {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);

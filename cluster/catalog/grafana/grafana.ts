@@ -31,5 +31,9 @@ export const grafana: Component = {
   ready: [{ apiVersion, kind: 'Grafana', field: 'status.stageStatus', is: 'success' }],
   needs: ['network'],
   after: ['victoria-metrics', 'loki'],
-  images: ['ghcr.io/grafana/grafana-operator:v5.13.0'],
+  images: [
+    'ghcr.io/grafana/grafana-operator:v5.13.0',
+    // The operator's choice: controllers/config/operator_constants.go.
+    'docker.io/grafana/grafana:10.4.3',
+  ],
 };

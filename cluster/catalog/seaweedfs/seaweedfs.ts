@@ -22,6 +22,10 @@ export const seaweedfs: Component = {
   }),
   needs: ['storage'],
   after: ['objectstorage-controller'],
-  images: ['chrislusf/seaweedfs:4.31'],
+  images: [
+    'chrislusf/seaweedfs:4.31',
+    'ghcr.io/seaweedfs/seaweedfs-cosi-driver:v0.1.2',
+    'gcr.io/k8s-staging-sig-storage/objectstorage-sidecar:v20250711-controllerv0.2.0-rc1-80-gc2f6e65',
+  ],
   isKept: true,
 };

@@ -65,7 +65,13 @@ export const victoriaMetrics: Component = {
     ...{ field: 'status.updateStatus', is: 'operational' },
   })),
   needs: ['cert-manager', 'storage'],
-  images: ['victoriametrics/operator:v0.68.4'],
+  images: [
+    'victoriametrics/operator:v0.68.4',
+    // The operator's choice: internal/config/config.go.
+    'victoriametrics/operator:config-reloader-v0.68.4',
+    'victoriametrics/victoria-metrics:v1.136.0',
+    'victoriametrics/vmagent:v1.136.0',
+  ],
   isKept: true,
 };
 

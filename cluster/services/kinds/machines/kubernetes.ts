@@ -57,8 +57,13 @@ export const kubernetes = defineService({
   minutes: 30,
   images: [
     ...cilium.images,
+    // Kamaji takes the CoreDNS of its own kubeadm, and the Konnectivity of the cluster's minor.
+    'registry.k8s.io/coredns/coredns:v1.13.1',
     ...versions.flatMap((version) => [
       workerImage(version),
+      ...['server', 'agent'].map(
+        (part) => `registry.k8s.io/kas-network-proxy/proxy-${part}:v0.${version.split('.')[1]}.0`,
+      ),
       ...['apiserver', 'controller-manager', 'scheduler', 'proxy'].map(
         (part) => `registry.k8s.io/kube-${part}:${version}`,
       ),
