@@ -9,6 +9,7 @@ import { installMachine } from '../../installer/steps/install-machine.ts';
 import { writeAccessFile } from '../../installer/steps/write-access-file.ts';
 import { installStepId } from '../../rack/memory/machine-past.ts';
 import { etcdHealthGate } from '../gates/etcd-health.ts';
+import { volumesAfterInstall } from '../storage/volumes-after-return.ts';
 import { joinMember } from './join-member.ts';
 
 /** What node add reaches out to for etcd, with the control planes as they are before and as they become. */
@@ -81,5 +82,6 @@ export function nodeAddPlan(site: InstallSite, added: readonly MachineSpec[]): P
     { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [site.ownClock] },
     checkApi({ kube, after: [before] }),
     ...(added.length === 0 ? [] : [checkNodes({ kube, spec, machines: added, after: ['kubernetes-api', ...ends] })]),
+    ...added.flatMap(({ name }) => volumesAfterInstall(name, site, ['nodes'])),
   ];
 }

@@ -6,6 +6,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
 import { StorageRack } from '../../test/fakes/storage-rack.ts';
 import { linstorAnswer } from '../../test/recorded/recorded-storage.ts';
+import { nodeAddPlan } from '../node-add/node-add-plan.ts';
 import { proposeInService } from '../out-of-service/propose-service.ts';
 import { rackOnPlan } from '../rack-power/rack-plans.ts';
 import { rebootPlan } from '../reboot/run-reboot.ts';
@@ -35,6 +36,14 @@ it.each<[string, () => Plan | Promise<Plan>]>([
   const [before, last] = (await plan()).slice(-2);
   expect(last?.after).toEqual([before?.id]);
   await expect(applyStep(last!)).rejects.toThrow('orders: the copy on n3 is Diskless');
+});
+
+it('node add waits for all volumes where the machine has copies from before, and for none where it is new', async () => {
+  const installing = { spec, kube, machine: () => ({ entry, clock, gates: [] }), talosconfig: {} };
+  const [nodes, fresh, returned] = nodeAddPlan(installing as never, spec.machines.slice(0, 2)).slice(-3);
+  expect(returned?.after).toEqual([nodes?.id]);
+  await expect(applyStep(returned!)).rejects.toThrow('orders: the copy on n3 is Diskless');
+  expect(await fresh?.check({} as never, new AbortController().signal)).toEqual({ kind: 'done' });
 });
 
 const cutOff = JSON.stringify(linstorAnswer('view-resources-disconnected'));

@@ -1,5 +1,6 @@
+import { readStorage } from '../../cluster/index.ts';
 import type { Journal } from '../../core/journal/journal.ts';
-import type { Plan } from '../../core/plan/step.ts';
+import { done, type Plan } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 import { installerExtensions } from '../../talos/index.ts';
@@ -23,6 +24,16 @@ export const volumesAfterReturn = (
   mayHaveVolumes(spec)
     ? [{ ...volumesWhole(`volumes-whole/${name}`, { kube, after, back: name }), machine: name }]
     : [];
+
+/** The same after an install, for a machine that comes back to its copies. A new one may be just what a damaged volume waits for. */
+export const volumesAfterInstall: typeof volumesAfterReturn = (name, site, after) =>
+  volumesAfterReturn(name, site, after).map((step) => ({
+    ...step,
+    async check(past, signal) {
+      const reading = await site.kube((client) => readStorage(client, signal));
+      return reading?.replicas.some(({ node }) => node === name) === true ? step.check(past, signal) : done;
+    },
+  }));
 
 /** The machine that was uncordoned last, unless all volumes were seen whole since: one look is for all of them. */
 export function unseenReturns(spec: Rack, { entries }: Pick<Journal, 'entries'>): readonly string[] {
