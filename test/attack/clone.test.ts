@@ -48,8 +48,9 @@ describe('somebody who repeats what a control plane tells anybody', () => {
     besideClone({ on: ['cp-1', 'clone'], isTrusted: true }, async (site) => {
       // Whoever of the two is up first is alone for a moment: nobody says yes before both answer.
       await site.run(['serve', 'rack.yaml'], {
-        onEvent: ({ type }, interrupt) => {
-          if (type === 'machine.held') interrupt();
+        onEvent: (event, interrupt) => {
+          // The stranger of the rack is held, too, and long before.
+          if (event.type === 'machine.held' && event.reason.startsWith('several machines')) interrupt();
         },
       });
       await site.clock.sleep(minutes(6));
