@@ -33,12 +33,12 @@ export interface Suite {
 /** In which all suites have to be through: whoever waits for them gives up after 90, and would be told nothing. */
 export const limitOfAllMinutes = 84;
 
-const groundChecks = [
+const formAndTypes = [
   ['biome', 'ci', '--colors=off', '.'],
   ['tsc', '--build'],
-  ['knip'],
-  ['depcruise', '--config', '.dependency-cruiser.mjs', '.'],
 ];
+const arrowRules = '.dependency-cruiser.mjs';
+const onChanged = (rules: string, ...command: string[]) => ['node', 'test/check-changed.ts', rules, ...command];
 
 /** Every suite, in the order in which they run: the quick ones first. */
 export const suites: readonly Suite[] = [
@@ -49,16 +49,23 @@ export const suites: readonly Suite[] = [
     takesSeconds: 30,
     limitMinutes: 10,
     needs: [],
-    runs: { commands: [['oxlint'], ...groundChecks] },
+    runs: { commands: [['oxlint'], ...formAndTypes, ['knip'], ['depcruise', '--config', arrowRules, '.']] },
   },
   {
     name: 'check',
-    proves: 'form, types, which way imports go, and the lint of the files that have changed',
+    proves: 'form and types, and the lint and the imports of the files that have changed',
     when: 'named',
     takesSeconds: 12,
     limitMinutes: 10,
     needs: [],
-    runs: { commands: [['node', 'test/lint-changed.ts'], ...groundChecks] },
+    runs: {
+      commands: [
+        onChanged('.oxlintrc.json', 'oxlint', '--no-error-on-unmatched-pattern'),
+        ...formAndTypes,
+        ['knip', '--cache'],
+        onChanged(arrowRules, 'depcruise', '--config', arrowRules),
+      ],
+    },
   },
   {
     name: 'unit',
