@@ -46,6 +46,13 @@ describe('the command line', () => {
     }
   });
 
+  it('lists its commands by what they are for, within 80 columns', async () => {
+    const world = new CliWorld();
+    await runCli(['--help'], world);
+    expect(world.said.out).toMatch(/^When something dies.*:\n {2}recover /m);
+    expect(world.said.out).not.toMatch(/^Commands:|.{81}/m);
+  });
+
   it('shows every list in the same five forms', () => {
     for (const { command, path } of leavesOf(create()).filter((one) => lists.includes(one.path))) {
       const output = command.options.find(({ short }) => short === '-o');

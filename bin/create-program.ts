@@ -45,77 +45,93 @@ import { addUpgradeCommand } from './commands/upgrade/upgrade-command.ts';
 import { addVersionCommand } from './commands/version-command.ts';
 import type { AddCommand, Cli } from './session/cli.ts';
 
-/** What puts a command together, by the word that it is typed with; in the order of the help. */
-const commands: Readonly<Record<string, AddCommand>> = {
-  up: addUpCommand,
-  status: addStatusCommand,
-  diff: addDiffCommand,
-  recover: addRecoverCommand,
-  upgrade: addUpgradeCommand,
-  rollback: addRollbackCommand,
-  check: addCheckCommand,
-  validate: addValidateCommand,
-  serve: addServeCommand,
-  agent: addAgentCommand,
-  talosconfig: addAccessCommands,
-  kubeconfig: addAccessCommands,
-  backup: addBackupCommand,
-  boot: addBootCommand,
-  certs: addCertsCommand,
-  doctor: addDoctorCommand,
-  drill: addDrillCommand,
-  storage: addStorageCommand,
-  secrets: addSecretsCommand,
-  journal: addJournalCommand,
-  watch: addWatchCommand,
-  pause: addOrderCommands,
-  resume: addOrderCommands,
-  abort: addOrderCommands,
-  lock: addOrderCommands,
-  unlock: addOrderCommands,
-  node: addNodeCommand,
-  reset: addResetCommand,
-  wipe: addWipeCommand,
-  power: addPowerCommand,
-  rack: addRackCommand,
-  dhcp: addDhcpCommand,
-  plan: addPlanCommand,
-  platform: addPlatformCommand,
-  tenant: addTenantCommand,
-  service: addServiceCommand,
-  apply: addApplyCommand,
-  get: addGetCommand,
-  describe: addDescribeCommand,
-  logs: addLogsCommand,
-  schema: addSchemaCommand,
-  wizard: addWizardCommand,
-  discover: addDiscoverCommand,
-  init: addInitCommand,
-  assets: addAssetsCommand,
-  netboot: addNetbootCommand,
-  version: addVersionCommand,
-  completion: addCompletionCommand,
+/** What puts a command together, by its heading in the help and the word that it is typed with. */
+const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
+  'A new rack': {
+    wizard: addWizardCommand,
+    discover: addDiscoverCommand,
+    init: addInitCommand,
+    validate: addValidateCommand,
+    schema: addSchemaCommand,
+    assets: addAssetsCommand,
+    plan: addPlanCommand,
+    apply: addApplyCommand,
+    up: addUpCommand,
+  },
+  'Looking at it': {
+    status: addStatusCommand,
+    get: addGetCommand,
+    describe: addDescribeCommand,
+    logs: addLogsCommand,
+    diff: addDiffCommand,
+    watch: addWatchCommand,
+    journal: addJournalCommand,
+  },
+  'Changing it': {
+    upgrade: addUpgradeCommand,
+    check: addCheckCommand,
+    rollback: addRollbackCommand,
+    pause: addOrderCommands,
+    resume: addOrderCommands,
+    abort: addOrderCommands,
+    lock: addOrderCommands,
+    unlock: addOrderCommands,
+    node: addNodeCommand,
+    reset: addResetCommand,
+    wipe: addWipeCommand,
+    power: addPowerCommand,
+    rack: addRackCommand,
+  },
+  'When something dies, and before': {
+    recover: addRecoverCommand,
+    backup: addBackupCommand,
+    drill: addDrillCommand,
+    agent: addAgentCommand,
+  },
+  'Volumes, platform and tenants': {
+    storage: addStorageCommand,
+    platform: addPlatformCommand,
+    tenant: addTenantCommand,
+    service: addServiceCommand,
+  },
+  Booting: {
+    serve: addServeCommand,
+    doctor: addDoctorCommand,
+    boot: addBootCommand,
+    netboot: addNetbootCommand,
+    dhcp: addDhcpCommand,
+  },
+  Keys: {
+    talosconfig: addAccessCommands,
+    kubeconfig: addAccessCommands,
+    certs: addCertsCommand,
+    secrets: addSecretsCommand,
+  },
+  'Rackwright itself': {
+    version: addVersionCommand,
+    completion: addCompletionCommand,
+  },
 };
 
 /**
  * The whole command line, with what all commands have in common: none of it does anything yet. `word`: what was typed first; when
  * that is a command, the others are left out, since putting all of them together takes as long as the answer of most.
  */
-export function createProgram(cli: Cli, version: string, word?: string): Command {
+export function createProgram(cli: Cli, version: string, word = ''): Command {
   const { world } = cli;
   const program = new Command('rackwright')
     .description('Boots racks of machines into Talos Linux clusters and hands the remaining layers to Flux.')
     .version(version)
     .option('--readonly', 'with no command: a screen that only looks on')
-    .addHelpText(
-      'before',
-      'Alone, on a terminal, rackwright opens the screen from which a rack is run; ? shows its keys.\n',
-    )
+    .addHelpText('before', 'Alone, on a terminal, rackwright opens the screen; ? shows its keys.\n')
+    // With its arguments a name leaves so little of 80 columns that what stands beside it is not wrapped.
+    .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
     .addHelpText('afterAll', exitCodes)
     .configureOutput({ writeOut: (text) => world.out.write(text), writeErr: (text) => world.err.write(text) });
-  const typed = word !== undefined && Object.hasOwn(commands, word) ? commands[word] : undefined;
-  for (const add of typed === undefined ? new Set(Object.values(commands)) : [typed]) add(program, cli);
+  const typed = Object.values(groups).find((group) => Object.hasOwn(group, word))?.[word];
+  if (typed === undefined) addAll(program, cli);
+  else typed(program, cli);
   for (const { command, path } of leavesOf(program)) {
     command
       .option('-q, --quiet', 'say only what went wrong, and give the data that was asked for')
@@ -126,6 +142,15 @@ export function createProgram(cli: Cli, version: string, word?: string): Command
     Object.assign(world.talk, command.opts<{ quiet?: true; verbose?: true }>());
   });
   return program;
+}
+
+function addAll(program: Command, cli: Cli): void {
+  for (const [heading, group] of Object.entries(groups)) {
+    program.commandsGroup(`${heading}:`);
+    for (const add of new Set(Object.values(group))) add(program, cli);
+  }
+  // Said here, it joins the last group.
+  program.helpCommand(true);
 }
 
 /** The commands that do something, each with the words that lead to it. */
@@ -142,6 +167,7 @@ export const leavesOf = (
 
 /** In the help of every command; docs/exit-codes.md has all of it. */
 const exitCodes = `
-Exit codes: 0 done, 1 failed, 2 there is something to do, 3 refused so that nothing is lost, 4 wrong input,
-5 somebody else is at work, 6 time is up, 7 another Talos runs, 130 interrupted. See docs/exit-codes.md.
+Exit codes: 0 done, 1 failed, 2 there is something to do, 3 refused so that
+nothing is lost, 4 wrong input, 5 somebody else is at work, 6 time is up,
+7 another Talos runs, 130 interrupted. See docs/exit-codes.md.
 `;

@@ -5,7 +5,8 @@ export const rackFileMissing = defineFault<{ file: string }>('installer/rack-fil
   exitCode: 4,
   title: ({ file }) => `There is no rack file ${file}`,
   state: () => 'Nothing was started.',
-  remedy: () => 'Give the path of a rack file; examples/three-nodes/rack.yaml shows a complete one.',
+  remedy: () =>
+    'Give the path of a rack file, or make one from the machines of a network: rackwright wizard --interface NAME',
 });
 
 export const rackFileInvalid = defineFault<{ file: string; problems: readonly string[] }>(
