@@ -88,6 +88,8 @@ export const poolAnswer = z.object({
   given: z.array(poolDisk).readonly(),
   /** There while the pool misses a disk: its mirrored volumes that still lack a half. */
   degraded: z.array(z.string()).readonly().optional(),
+  /** A thin pool has taken a disk, and has still to grow onto it. */
+  hasIdleDisk: z.boolean().optional(),
   obstacles: z.array(z.string()).readonly(),
 });
 export type PoolAnswer = z.infer<typeof poolAnswer>;

@@ -179,8 +179,13 @@ describe('the node agent on a real kernel', () => {
     await guest.shell('echo 3 > /proc/sys/vm/drop_caches && cmp /init /mnt/init');
   });
 
-  it('makes a thin pool that was full take writes again, by another disk', async () => {
+  it('makes a thin pool that was full take writes again, by a disk that an order had taken before it failed', async () => {
     const pool = { kind: 'lvm-thin', group: 'thin', volume: 'pool' };
+    await guest.shell(`vgextend thin ${diskOf('MORE')}`);
+    expect(await guest.order({ do: 'compare', pool, disks: wanted('THIN', 'MORE') })).toEqual({
+      ...arranged,
+      hasIdleDisk: true,
+    });
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('THIN', 'MORE') })).toEqual(arranged);
     await guest.shell('dd if=/dev/zero of=/dev/thin/volume bs=1M seek=60 count=4 oflag=direct');
   });

@@ -4,6 +4,7 @@ import type { NodeWorld } from '../node-world.ts';
 import type { DiskName, NodePool, PoolAnswer } from '../order.ts';
 import { arrangeZpool } from '../zpools/arrange-zpool.ts';
 import { comparePool } from './compare-pool.ts';
+import { fillsItsGroup } from './judge-arrangement.ts';
 import { beside } from './pool-commands.ts';
 
 /** What a large disk takes to be copied while others use it, and more. */
@@ -31,12 +32,8 @@ export async function arrangePool(world: NodeWorld, pool: NodePool, names: reado
   return comparePool(world, pool, names);
 }
 
-function commandsFor(
-  { kind, group, volume, mirror }: NodePool,
-  { taken, given, degraded }: PoolAnswer,
-): readonly (readonly string[])[] {
-  // A mirror finds no room on one larger disk.
-  const grows = kind === 'lvm-thin' && !mirror;
+function commandsFor(pool: NodePool, { taken, given, degraded }: PoolAnswer): readonly (readonly string[])[] {
+  const { group, volume } = pool;
   return [
     ...(taken.length === 0 ? [] : [['vgextend', group, ...taken.map(({ path }) => path)]]),
     ...(degraded ?? []).map((part) => ['lvconvert', '--yes', '--repair', `${group}/${part}`]),
@@ -47,7 +44,7 @@ function commandsFor(
       ['vgreduce', group, path],
       ['pvremove', path],
     ]),
-    ...(grows ? [['lvextend', '--extents', '+100%FREE', `${group}/${volume}`]] : []),
+    ...(fillsItsGroup(pool) ? [['lvextend', '--extents', '+100%FREE', `${group}/${volume}`]] : []),
   ];
 }
 

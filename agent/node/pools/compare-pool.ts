@@ -14,11 +14,12 @@ export async function comparePool(world: NodeWorld, pool: NodePool, names: reado
   const { found, problems } = findDisks(names, reading.disks);
   const wanted = found.map(({ disk }) => disk);
   const { misfits = [], degraded = [] } = (await readLayout(world, reading, pool)) ?? {};
-  const { taken, given, obstacles, hasLostDisk } = judgeArrangement(reading, pool, wanted);
+  const { taken, given, obstacles, hasLostDisk, hasIdleDisk } = judgeArrangement(reading, pool, wanted);
   return {
     taken: taken.map(poolDiskOf),
     given: given.map(poolDiskOf),
     ...(hasLostDisk && { degraded }),
+    ...(hasIdleDisk && { hasIdleDisk }),
     obstacles: [...problems, ...misfits, ...obstacles, ...(await whyNotEmpty(world, taken))],
   };
 }

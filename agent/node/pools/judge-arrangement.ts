@@ -7,15 +7,18 @@ export interface Arrangement {
   readonly taken: readonly BlockDevice[];
   readonly given: readonly BlockDevice[];
   readonly hasLostDisk: boolean;
+  /** A disk is in the group, and its thin pool has none of that room. */
+  readonly hasIdleDisk: boolean;
   readonly obstacles: readonly string[];
 }
 
 /** `wanted` are the disks that the group is to have; whether they are empty is not looked at. Pure. */
 export function judgeArrangement(
   { disks, physical }: Pick<NodeReading, 'disks' | 'physical'>,
-  { group, mirror }: NodePool,
+  pool: NodePool,
   wanted: readonly BlockDevice[],
 ): Arrangement {
+  const { group, mirror } = pool;
   const members = physical.filter((one) => one.group === group);
   const isMember = (disk: BlockDevice) =>
     takenApart(disk).some(({ path }) => members.some((member) => member.path === path));
@@ -27,6 +30,7 @@ export function judgeArrangement(
   const hasLostDisk = members.some(({ isMissing }) => isMissing);
   return {
     ...{ taken, given, hasLostDisk },
+    hasIdleDisk: fillsItsGroup(pool) && members.some(({ isUnused }) => isUnused),
     obstacles: [
       ...(members.length === 0 ? [`there is no volume group ${group}`] : []),
       // What was on it is lost here, and LVM changes nothing in such a group.
@@ -43,6 +47,9 @@ export function judgeArrangement(
     ],
   };
 }
+
+/** A mirror finds no room on one larger disk. */
+export const fillsItsGroup = ({ kind, mirror = false }: NodePool): boolean => kind === 'lvm-thin' && !mirror;
 
 export const poolDiskOf = ({ path, sizeBytes, serial, wwid }: BlockDevice): PoolDisk => ({
   ...{ path, sizeBytes },

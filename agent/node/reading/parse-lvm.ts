@@ -8,6 +8,8 @@ export interface PhysicalVolume {
   readonly groupId: string;
   /** LVM remembers it, and does not find it. */
   readonly isMissing: boolean;
+  /** No volume lies on it. */
+  readonly isUnused?: boolean;
 }
 
 export interface LogicalVolume {
@@ -27,7 +29,7 @@ export const lvmConfig =
 
 const report = ['--reportformat', 'json', '--units', 'b', '--nosuffix', '--config', lvmConfig, '--options'];
 
-export const pvsArguments = ['--all', ...report, 'pv_name,vg_name,vg_uuid,pv_uuid,pv_missing'];
+export const pvsArguments = ['--all', ...report, 'pv_name,vg_name,vg_uuid,pv_uuid,pv_missing,pv_used'];
 export const lvsArguments = [...report, 'lv_name,vg_uuid,lv_size,data_percent,metadata_percent,lv_health_status'];
 
 const volume = z.object({
@@ -36,6 +38,7 @@ const volume = z.object({
   vg_uuid: z.string(),
   pv_uuid: z.string(),
   pv_missing: z.string(),
+  pv_used: z.string().optional(),
 });
 const logical = z.object({
   lv_name: z.string(),
@@ -54,6 +57,7 @@ export const parsePvs = (output: string): readonly PhysicalVolume[] =>
     .map((row) => ({
       ...{ path: row.pv_name, group: row.vg_name, groupId: row.vg_uuid },
       isMissing: row.pv_missing !== '',
+      ...(row.pv_used === '0' && { isUnused: true }),
     }));
 
 export const parseLvs = (output: string): readonly LogicalVolume[] =>

@@ -57,4 +57,11 @@ export async function proposeChanges(
   };
 }
 
-const nothing: KnownChange = { kind: 'known', wanted: [], taken: [], given: [], mendsMirror: false };
+const nothing: KnownChange = {
+  kind: 'known',
+  wanted: [],
+  taken: [],
+  given: [],
+  mendsMirror: false,
+  hasIdleDisk: false,
+};

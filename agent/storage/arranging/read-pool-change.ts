@@ -18,10 +18,11 @@ export interface KnownChange {
   readonly taken: readonly DataDisk[];
   readonly given: readonly PoolDisk[];
   readonly mendsMirror: boolean;
+  readonly hasIdleDisk: boolean;
 }
 
-export const isSettled = ({ taken, given, mendsMirror }: KnownChange): boolean =>
-  taken.length + given.length === 0 && !mendsMirror;
+export const isSettled = ({ taken, given, mendsMirror, hasIdleDisk }: KnownChange): boolean =>
+  taken.length + given.length === 0 && !mendsMirror && !hasIdleDisk;
 
 /** How the disks of a machine's pool differ from those that the rack file names. Changes nothing. Faults: those of `NodeAgent`. */
 export async function readPoolChange(
@@ -34,7 +35,8 @@ export async function readPoolChange(
   if (known.kind === 'unclear') return known;
   if (known.reasons.length > 0) return { kind: 'refused', reasons: known.reasons };
   const names = known.disks.map(({ id }) => diskNameOf(id));
-  const { taken, given, degraded, obstacles } = await agent.compare(of.entry.name, nodePoolOf(of), names, signal);
+  const answer = await agent.compare(of.entry.name, nodePoolOf(of), names, signal);
+  const { taken, given, degraded, hasIdleDisk = false, obstacles } = answer;
   if (obstacles.length > 0) return { kind: 'refused', reasons: obstacles };
   const wanted = known.disks;
   return {
@@ -42,17 +44,19 @@ export async function readPoolChange(
     wanted,
     given,
     mendsMirror: degraded !== undefined,
+    hasIdleDisk,
     taken: wanted.filter(({ disk }) => taken.some(({ path }) => path === disk.path)),
   };
 }
 
 /** In words: `takes /dev/sdc (serial A), gives back /dev/sdb (serial B)`. */
-export function renderChange({ taken, given, mendsMirror }: KnownChange): string {
+export function renderChange({ taken, given, mendsMirror, hasIdleDisk }: KnownChange): string {
   const takes = taken.map(({ disk, id }) => `${disk.path} (${id})`);
   const gives = given.map(({ path, serial, wwid = 'nameless' }) => `${path} (${serial ?? wwid})`);
   return [
     ...(takes.length === 0 ? [] : [`takes ${takes.join(', ')}`]),
     ...(mendsMirror ? ['begins to fill the half that its mirror has lost'] : []),
+    ...(hasIdleDisk && gives.length === 0 ? ['grows onto a disk that it has taken before'] : []),
     ...(gives.length === 0 ? [] : [`gives back ${gives.join(', ')}`]),
   ].join(', ');
 }

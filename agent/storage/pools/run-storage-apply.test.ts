@@ -66,6 +66,16 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
     expect(await rack.run(storageApply)).toMatch(why);
   });
 
+  it('is not done with a thin pool that has taken a disk before it has grown onto that', async () => {
+    const rack = new StorageRack({ storage, pools: [a] });
+    await rack.run(storageApply);
+    const added = rack.disksOf('n1')[1]!;
+    added.isUnused = true;
+    expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
+    expect(told(rack)).toContain('The pool data of n1 grows onto a disk that it has taken before');
+    expect(added.isUnused).toBe(false);
+  });
+
   it('gives a mirror of ZFS another pair', async () => {
     const pool = { kind: 'zfs', mirror: true };
     const rack = new StorageRack({ storage, pools: [{ ...pool, disks: a }] });

@@ -43,6 +43,8 @@ export class SimDisk {
   isActive = false;
   /** How the pool is built that it is in. */
   layout: { readonly thinPool?: string | undefined; readonly zpool?: string; readonly isMirror?: boolean } = {};
+  /** It is in a volume group, and no volume lies on it. */
+  isUnused = false;
 
   constructor(hardware: DiskScenario) {
     this.hardware = hardware;
@@ -99,6 +101,7 @@ export class SimDisk {
   erase(): void {
     this.group = undefined;
     this.layout = {};
+    this.isUnused = false;
     this.isActive = false;
     this.signatures = [];
     this.install = undefined;

@@ -83,7 +83,8 @@ function blockDevice(disk: SimDisk): object {
 const physicalVolume = (disk: SimDisk) => {
   const { name, path } = disk.hardware;
   const ids = disk.group !== undefined ? { vg_name: disk.group, vg_uuid: `vg-${name}`, pv_uuid: `pv-${name}` } : {};
-  return { pv_name: path, vg_name: '', vg_uuid: '', pv_uuid: '', pv_missing: '', ...ids };
+  const used = disk.isUnused ? 0n : disk.hardware.sizeBytes;
+  return { pv_name: path, vg_name: '', vg_uuid: '', pv_uuid: '', pv_missing: '', pv_used: String(used), ...ids };
 };
 
 const logicalVolumes = (disk: SimDisk) =>

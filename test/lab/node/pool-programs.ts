@@ -10,8 +10,10 @@ export function runPoolProgram(disks: readonly SimDisk[], [program = '', ...all]
   const members = disks.filter(({ group }) => group === (program.startsWith('vg') ? first : last));
   const layout = members[0]?.layout ?? {};
   if (program === 'vgcreate' || program === 'vgextend') for (const disk of named) disk.joinGroup(first, layout);
+  if (program === 'vgextend') for (const disk of named) disk.isUnused = true;
   if (program === 'pvremove') for (const disk of named) disk.erase();
   for (const disk of members) {
+    if (program === 'lvextend') disk.isUnused = false;
     if (program === 'vgrename') disk.group = second;
     if (args.includes('raid1')) disk.layout = { ...layout, isMirror: true };
     if (args.includes('--thin') || args.includes('thin-pool')) disk.layout = { ...layout, thinPool: volume };
