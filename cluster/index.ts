@@ -51,6 +51,7 @@ export { readPaths } from './linstor/read-paths.ts';
 export { readStorage } from './linstor/read-storage.ts';
 export { readWishedCopies, type WishedCopies } from './linstor/read-wished-copies.ts';
 export type { Replica, StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
+export { readLocalVolumes } from './openebs/read-local-volumes.ts';
 export { diffPlatform, type PlatformDifference } from './platform-diff/diff-platform.ts';
 export { chartsFolder, serviceCharts } from './services/chart/service-charts.ts';
 export { listServices, type OfferedService } from './services/list-services.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { KubeClient } from '../../cluster/index.ts';
+import type { KubeClient, KubeObject } from '../../cluster/index.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
+import { localVolume } from '../../test/fakes/local-volume.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { linstorAnswer } from '../../test/recorded/recorded-storage.ts';
 import { drbdGate } from './drbd-gate.ts';
@@ -18,12 +19,17 @@ const service = { metadata: { name: 'linstor-controller', namespace: 'storage' }
 /** Asks for n1. `resources`: what LINSTOR says of them in one look after the other; none: there is no LINSTOR. */
 async function ask(
   resources: readonly unknown[],
-  { devices = ['drbd1000'], offlineBecause }: { devices?: readonly string[]; offlineBecause?: string } = {},
+  {
+    devices = ['drbd1000'],
+    local = [],
+    offlineBecause,
+  }: { devices?: readonly string[]; local?: readonly KubeObject[]; offlineBecause?: string } = {},
 ) {
   const clock = new VirtualClock();
   let looks = 0;
   const client = {
-    list: async () => (resources.length === 0 ? [] : [service]),
+    list: async (_version: string, kind: string) =>
+      kind === 'Service' ? resources.slice(0, 1).map(() => service) : local,
     async askService({ path }: { path: string }) {
       if (path === '/v1/nodes') return linstorAnswer('nodes-online');
       if (path === '/v1/view/storage-pools') return linstorAnswer('view-storage-pools');
@@ -63,6 +69,15 @@ describe('drbdGate', () => {
     expect((await ask([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
       kind: 'pass',
       overridden: [{ check: 'drbd', says: 'vol1 has its only copy there', reason: 'a scratch volume' }],
+    });
+  });
+
+  it('wants that word for the volumes of a local pool, too', async () => {
+    const given = { devices: [], local: [localVolume('orders', 'n1'), localVolume('photos', 'n2')] };
+    expect((await ask([], given)).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
+    expect((await ask([], { ...given, offlineBecause: 'Postgres copies it' })).answer).toEqual({
+      kind: 'pass',
+      overridden: [{ check: 'drbd', says: 'shop/orders has its only copy there', reason: 'Postgres copies it' }],
     });
   });
 

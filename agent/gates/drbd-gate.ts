@@ -1,4 +1,4 @@
-import { type KubeClient, readStorage, type StorageReading } from '../../cluster/index.ts';
+import { type KubeClient, readLocalVolumes, readStorage, type StorageReading } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import { type Gate, type GateAnswer, pass, stop, wait } from '../../core/plan/gate.ts';
@@ -24,7 +24,7 @@ const wouldBeOffline = defineFault<{ name: string; offline: readonly string[] }>
   title: ({ name, offline }) => `Nobody could use these volumes while ${name} is down: ${offline.join('; ')}`,
   state: ({ name }) => `${name} was not taken down.`,
   remedy: () =>
-    'Give them another copy or a tie-breaker in LINSTOR, or run the same command with --offline-volumes REASON.',
+    'Run the same command with --offline-volumes REASON, or give those of LINSTOR another copy or a tie-breaker.',
 });
 
 export interface DrbdGate extends Pick<Allowances, 'offlineBecause'> {
@@ -33,7 +33,10 @@ export interface DrbdGate extends Pick<Allowances, 'offlineBecause'> {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
 }
 
-/** LINSTOR shows for 25 s that current copies of all volumes are elsewhere; without LINSTOR, no DRBD volume is on the machine. */
+/**
+ * LINSTOR shows for 25 s that current copies of all volumes are elsewhere; without LINSTOR, no DRBD volume is on the machine.
+ * A volume in a local pool has no other copy.
+ */
 export const drbdGate = ({ name, kube, clock, offlineBecause }: DrbdGate): Gate<{ observation: TalosObservation }> => ({
   id: 'drbd',
   title: 'Current copies of all volumes are on other machines',
@@ -44,9 +47,11 @@ export const drbdGate = ({ name, kube, clock, offlineBecause }: DrbdGate): Gate<
     if (told?.verdict.kind === 'held') return wait(told.verdict.reason);
     const devices = drbdDevices(observation).filter((device) => !known.includes(minorOf(device)));
     if (devices.length > 0) return stop(inUse({ name, devices }));
-    if (told !== undefined) return answerOffline(name, told.verdict.offline, offlineBecause);
-    const unread = unreadForDrbd(observation);
-    return unread === undefined ? pass : wait(`whether DRBD uses ${unread} is not known`);
+    const unread = told === undefined ? unreadForDrbd(observation) : undefined;
+    if (unread !== undefined) return wait(`whether DRBD uses ${unread} is not known`);
+    const local = await kube((client) => readLocalVolumes(client, name, signal));
+    const offline = [...(told?.verdict.offline ?? []), ...local.map((volume) => `${volume} has its only copy there`)];
+    return answerOffline(name, offline, offlineBecause);
   },
 });
 

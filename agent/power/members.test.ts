@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { askGates } from '../../core/plan/gate.ts';
+import { localVolume } from '../../test/fakes/local-volume.ts';
 import { MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
 import { memberGates } from './members.ts';
 
@@ -17,3 +18,22 @@ it.each([
   }, 'cp-2');
   expect(answers).toEqual([expected]);
 });
+
+it.each([
+  [undefined, 'stop'],
+  ['a scratch volume', 'pass'],
+])(
+  'a machine with the only copy of a volume loses its power only for a word (%s)',
+  async (offlineBecause, expected) => {
+    const rack = await MortalRack.start();
+    rack.kubernetes.objects.push(localVolume('orders', 'node-1'));
+    const answers: string[] = [];
+    await rack.run(async (open, entry, { stop }) => {
+      const observation = rack.machines.observe(entry.address);
+      const { gates = [] } = memberGates(open, { entry, observation }, { isKubeThere: true, offlineBecause });
+      answers.push((await askGates(gates, { observation }, stop)).kind);
+      return undefined;
+    }, 'node-1');
+    expect(answers).toEqual([expected]);
+  },
+);

@@ -5,6 +5,7 @@ import { askEtcdWithout } from '../../rack/access/etcd-cluster.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { SwitchOff } from '../../rack/power/switch-off.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
+import type { Allowances } from '../gates/allowances.ts';
 import { drbdGate } from '../gates/drbd-gate.ts';
 import { etcdMajorityGate } from '../gates/etcd-majority-gate.ts';
 import { neighboursGate } from '../gates/neighbours-gate.ts';
@@ -34,7 +35,7 @@ export async function membersAmong(
 export function memberGates(
   { cluster, claim, watch, options, ports }: OpenRack,
   { entry, observation }: Member,
-  { isKubeThere }: { readonly isKubeThere: boolean },
+  { isKubeThere, offlineBecause }: { readonly isKubeThere: boolean } & Partial<Pick<Allowances, 'offlineBecause'>>,
 ): Pick<SwitchOff<{ observation: TalosObservation }>, 'gates' | 'look'> {
   const { name, role } = entry;
   const { spec } = options.rackFile;
@@ -47,7 +48,7 @@ export function memberGates(
   const gates: Gate<{ observation: TalosObservation }>[] = [];
   // Of one that is silent nobody can read the disks; that is what its name is typed for.
   if (isKubeThere && observation !== undefined)
-    gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause: undefined }));
+    gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause }));
   if (role === 'controlplane') gates.push(etcdMajorityGate({ name, askEtcd, outageBecause: undefined }));
   if (isKubeThere) gates.push(neighboursGate([name], kube), claim.gate);
   if (observation === undefined) return { gates };

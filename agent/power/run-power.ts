@@ -12,13 +12,14 @@ import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.
 import { operate, type Proposal } from '../../rack/run/operate.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
+import type { Allowances } from '../gates/allowances.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
 import { mayHaveVolumes, volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { type Member, memberGates, membersAmong } from './members.ts';
 
 export type PowerWish = 'on' | 'off' | 'cycle';
 
-export interface PowerOptions extends RackOptions {
+export interface PowerOptions extends RackOptions, Pick<Allowances, 'offlineBecause'> {
   /** Their names in the rack file. */
   readonly machines: readonly string[];
   readonly wish: PowerWish;
@@ -36,7 +37,10 @@ interface Switched {
   readonly power: MachinePower;
 }
 
-async function propose(rack: OpenRack, { machines, wish, approval }: PowerOptions): Promise<Proposal<unknown>> {
+async function propose(
+  rack: OpenRack,
+  { machines, wish, approval, offlineBecause }: PowerOptions,
+): Promise<Proposal<unknown>> {
   const { spec } = rack.options.rackFile;
   const switched: Switched[] = [];
   for (const name of new Set(machines)) {
@@ -46,7 +50,7 @@ async function propose(rack: OpenRack, { machines, wish, approval }: PowerOption
   const entries = switched.map(({ entry }) => entry);
   const members = wish === 'on' ? [] : await membersAmong(rack, entries);
   const isKubeThere = members.length > 0 && (await isKubernetesThere(rack));
-  const planNow = () => planPower(rack, { switched, members, wish, isKubeThere });
+  const planNow = () => planPower(rack, { switched, members, wish, isKubeThere, offlineBecause });
   const view = await viewPlan(
     { spec: { ...spec, machines: entries }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     planNow(),
@@ -69,7 +73,7 @@ async function propose(rack: OpenRack, { machines, wish, approval }: PowerOption
   };
 }
 
-interface PowerPlan {
+interface PowerPlan extends Pick<Allowances, 'offlineBecause'> {
   readonly switched: readonly Switched[];
   readonly members: readonly Member[];
   readonly wish: PowerWish;
@@ -77,7 +81,7 @@ interface PowerPlan {
 }
 
 /** Members of the cluster go down one after another, each only while the others can do without it. */
-function planPower(rack: OpenRack, { switched, members, wish, isKubeThere }: PowerPlan): Plan {
+function planPower(rack: OpenRack, { switched, members, wish, isKubeThere, offlineBecause }: PowerPlan): Plan {
   const { clock } = rack.ports;
   const site = { spec: rack.options.rackFile.spec, kube: rack.cluster.kube };
   const claimed = isKubeThere ? [rack.claim.step] : [];
@@ -91,7 +95,7 @@ function planPower(rack: OpenRack, { switched, members, wish, isKubeThere }: Pow
       ...{ name: entry.name, power, clock },
       how: member?.observation === undefined ? 'hard' : 'gently',
       after: member === undefined ? [] : before,
-      ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere })),
+      ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere, offlineBecause })),
     });
     const on = wish === 'cycle' ? [switchOn({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
     // One that was silent may be out of service, and then gets no satellite before `recover`.

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import type { KubeClient } from '../../cluster/index.ts';
+import type { KubeClient, KubeObject } from '../../cluster/index.ts';
 import { pass } from '../../core/plan/gate.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
+import { localVolume } from '../../test/fakes/local-volume.ts';
 import { StorageRack } from '../../test/fakes/storage-rack.ts';
 import { linstorAnswer } from '../../test/recorded/recorded-storage.ts';
 import { copiesGate } from './copies-gate.ts';
@@ -9,16 +10,23 @@ import { type ResetSite, resetPlan } from './reset-plan.ts';
 
 const whole = linstorAnswer('view-resources-2-plus-tiebreaker') as readonly object[];
 const usual = {
-  ...{ nodes: linstorAnswer('nodes-online'), resources: whole as unknown, isKubeThere: true },
+  ...{
+    nodes: linstorAnswer('nodes-online'),
+    resources: whole as unknown,
+    isKubeThere: true,
+    local: [] as KubeObject[],
+  },
   ...{ devices: ['drbd1000'], signatures: ['gpt'], pool: 'data', offlineBecause: undefined as string | undefined },
 };
 
 function planFor(given: Partial<typeof usual>) {
-  const { nodes, resources, isKubeThere, devices, signatures, pool, offlineBecause } = { ...usual, ...given };
+  const { nodes, resources, local, isKubeThere, devices, signatures, pool, offlineBecause } = { ...usual, ...given };
   const { spec, client, clock } = new StorageRack({ pools: [{ name: pool, disks: { model: 'a' } }] });
   const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
+  const list: KubeClient['list'] = async (version, kind) =>
+    kind === 'PersistentVolume' ? local : client.list(version, kind);
   const kube = <T>(use: (client: KubeClient) => T) =>
-    use({ ...client, askService: async ({ path }) => answers[path] ?? linstorAnswer('view-storage-pools') });
+    use({ ...client, list, askService: async ({ path }) => answers[path] ?? linstorAnswer('view-storage-pools') });
   const disks = ['sda', ...devices].map((name) => ({ name, serial: name, signatures }));
   const find = async () => ({ mode: 'configured', bootMark: 'b1', systemDisk: 'sda', disks }) as never;
   const entry = spec.machines[0]!;
@@ -37,6 +45,7 @@ function planFor(given: Partial<typeof usual>) {
 
 const alone = { resources: whole.slice(0, 1) };
 const allowed = { ...alone, offlineBecause: 'scratch' };
+const inLocalPool = { resources: [], devices: [], local: [localVolume('orders', 'n1')] };
 const evacuated = [{ name: 'n1', connection_status: 'ONLINE', flags: ['EVACUATE'] }];
 
 it.each<[string, string, Partial<typeof usual>]>([
@@ -50,6 +59,13 @@ it.each<[string, string, Partial<typeof usual>]>([
   ['with an only copy on a disk for data, for a word', 'is wiped', allowed],
   ['with an only copy, and LVM on its system disk', 'may lie on', { ...allowed, signatures: ['lvm2-pv on sda7'] }],
   ['with an only copy in a pool of somebody else', 'may lie on', { ...allowed, pool: 'other' }],
+  ['with a volume in a local pool', 'shop/orders has its only copy there', inLocalPool],
+  ['with a volume in a local pool, for a word', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
+  [
+    'with a local pool that may be on its system disk',
+    'may lie on',
+    { ...inLocalPool, offlineBecause: 'scratch', signatures: ['zfs on sda7'] },
+  ],
 ])('the reset of a machine %s ends with "%s"', async (_what, end, given) => {
   await expect(applyStep(planFor(given).find(({ id }) => id === 'reset/n1')!)).rejects.toThrow(end);
 });

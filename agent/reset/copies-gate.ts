@@ -1,4 +1,4 @@
-import { readStorage, type StorageReading } from '../../cluster/index.ts';
+import { readLocalVolumes, readStorage, type StorageReading } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import { type Gate, pass, stop } from '../../core/plan/gate.ts';
@@ -31,24 +31,28 @@ export function copiesGate({ entry, find, ...site }: CopiesGate): Gate {
     async check(_found, signal) {
       const observation = await find(entry, signal);
       if (observation.mode === 'maintenance') return pass;
-      const reading = await site.kube((client) => readStorage(client, signal));
+      const [reading, local] = await site.kube((client) =>
+        Promise.all([readStorage(client, signal), readLocalVolumes(client, name, signal)]),
+      );
+      if (local.length > 0 && !isSystemDiskBare(observation)) return stop(wouldBeLost({ name, volumes: local }));
       if (reading === undefined || reading.nodes.length === 0) return gate.check({ observation }, signal);
       // One that was evacuated keeps a mark, and a broken one has no satellite: both would be held for nothing.
-      if (resourcesOn(reading, name).length + drbdDevices(observation).length === 0) return pass;
+      if (resourcesOn(reading, name).length + local.length + drbdDevices(observation).length === 0) return pass;
       const volumes = endangered(entry, observation, reading);
       return volumes.length > 0 ? stop(wouldBeLost({ name, volumes })) : gate.check({ observation }, signal);
     },
   };
 }
 
-/** Volumes with no copy elsewhere, but for those in pools that are known to lie on other disks. */
-function endangered(
-  entry: MachineSpec,
-  { disks, systemDisk }: TalosObservation,
-  reading: StorageReading,
-): readonly string[] {
+/** No pool can lie on it. */
+function isSystemDiskBare({ disks, systemDisk }: TalosObservation): boolean {
   const system = disks.find(({ name }) => name === systemDisk);
-  const isBare = system !== undefined && system.isUnprobed !== true && !/lvm|zfs/i.test(system.signatures.join());
+  return system !== undefined && system.isUnprobed !== true && !/lvm|zfs/i.test(system.signatures.join());
+}
+
+/** Volumes with no copy elsewhere, but for those in pools that are known to lie on other disks. */
+function endangered(entry: MachineSpec, observation: TalosObservation, reading: StorageReading): readonly string[] {
+  const isBare = isSystemDiskBare(observation);
   const spared = reading.pools
     .filter(({ node, kind }) => isBare && node === entry.name && /^(LVM|ZFS)/.test(kind))
     .filter(({ name }) => poolsOf(entry).some((pool) => pool.name === name));

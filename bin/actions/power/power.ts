@@ -7,6 +7,7 @@ export interface PowerFlags extends RackFlags {
   readonly dryRun: boolean;
   readonly yes: boolean;
   readonly confirm?: readonly string[];
+  readonly offlineVolumes?: string;
 }
 
 export const power = (
@@ -17,5 +18,14 @@ export const power = (
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
   onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runPower({ ...options, machines, wish, approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask } }, world),
+    runPower(
+      {
+        ...options,
+        machines,
+        wish,
+        offlineBecause: flags.offlineVolumes,
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+      },
+      world,
+    ),
   );

@@ -4,7 +4,7 @@ import type { IdentifyFlags } from '../../actions/power/power-identify.ts';
 import type { LoginFlags } from '../../actions/power/power-login.ts';
 import type { PowerStatusFlags } from '../../actions/power/power-status.ts';
 import type { AddCommand } from '../../session/cli.ts';
-import { listOutput } from '../../session/parse-options.ts';
+import { listOutput, parseReason } from '../../session/parse-options.ts';
 import { machinesAndRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from '../node/node-command.ts';
 
@@ -26,8 +26,13 @@ export const addPowerCommand: AddCommand = (program, cli) => {
       const { powerStatus } = await import('../../actions/power/power-status.ts');
       cli.end(await powerStatus(...machinesAndRackFile(words), flags, cli.world));
     });
+  const offlineVolumes = [
+    '--offline-volumes <reason>',
+    'although volumes cannot be used meanwhile',
+    parseReason,
+  ] as const;
   for (const [wish, does] of wishes)
-    changing(add(wish))
+    changing(wish === 'on' ? add(wish) : add(wish).option(...offlineVolumes))
       .description(does)
       .action(async (words: readonly string[], flags: PowerFlags, command: Command) => {
         const { power: run } = await import('../../actions/power/power.ts');

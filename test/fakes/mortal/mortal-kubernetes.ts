@@ -8,6 +8,8 @@ import type { MortalMachines } from './mortal-machines.ts';
 export class MortalKubernetes {
   readonly linstor: SimLinstor;
   readonly client: KubeClient;
+  /** What it has beside its nodes. */
+  readonly objects: KubeObject[] = [];
   readonly #specs = new Map<string, unknown>();
   readonly #machines: MortalMachines;
 
@@ -21,7 +23,8 @@ export class MortalKubernetes {
     };
     this.linstor = new SimLinstor([], { all: () => this.nodes(), find });
     const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'linstor-controller' } };
-    const rest = storageCluster(hasLinstor ? [service] : [], this.linstor, () => nodePrograms([]));
+    if (hasLinstor) this.objects.push(service);
+    const rest = storageCluster(this.objects, this.linstor, () => nodePrograms([]));
     this.client = {
       ...{ ...rest, apply: change },
       change: (node) => change(node).then(() => undefined),

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { localVolume } from '../../test/fakes/local-volume.ts';
+import { readLocalVolumes } from './read-local-volumes.ts';
+
+it('finds the volumes of LVM and of ZFS on one node, also those that were kept when their claim went', async () => {
+  const volumes = [
+    localVolume('orders', 'n1'),
+    localVolume('photos', 'n1', 'zfs.csi.openebs.io'),
+    { ...localVolume('kept', 'n1'), status: { phase: 'Released' } },
+    localVolume('elsewhere', 'n10'),
+    localVolume('replicated', 'n1', 'linstor.csi.linbit.com'),
+  ];
+  expect(await readLocalVolumes({ list: async () => volumes }, 'n1')).toEqual([
+    'shop/orders',
+    'shop/photos',
+    'pvc-kept',
+  ]);
+});

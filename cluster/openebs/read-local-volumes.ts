@@ -1,0 +1,27 @@
+import type { KubeClient } from '../kube/kube-client.ts';
+import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
+
+const drivers = new Set(['local.csi.openebs.io', 'zfs.csi.openebs.io']);
+
+/** The volumes in a node's pools without LINSTOR, each by its claim, or by its own name where it has none. Faults: those of the Kubernetes API. */
+export async function readLocalVolumes(
+  kube: Pick<KubeClient, 'list'>,
+  node: string,
+  signal?: AbortSignal,
+): Promise<readonly string[]> {
+  const volumes = await kube.list('v1', 'PersistentVolume', undefined, signal);
+  return volumes
+    .filter((volume) => drivers.has(digText(volume, 'spec', 'csi', 'driver') ?? '') && placesOf(volume).includes(node))
+    .map(nameOf);
+}
+
+/** The two drivers name the node under different keys. */
+const placesOf = (volume: KubeObject): readonly unknown[] =>
+  digList(volume, 'spec', 'nodeAffinity', 'required', 'nodeSelectorTerms')
+    .flatMap((term) => digList(term, 'matchExpressions'))
+    .flatMap((expression) => digList(expression, 'values'));
+
+function nameOf(volume: KubeObject): string {
+  const [namespace, claim] = ['namespace', 'name'].map((key) => digText(volume, 'spec', 'claimRef', key));
+  return digText(volume, 'status', 'phase') === 'Bound' ? `${namespace}/${claim}` : volume.metadata.name;
+}
