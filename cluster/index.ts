@@ -47,6 +47,7 @@ export { findLinstor, tellLinstor } from './linstor/find-linstor.ts';
 export { findVolumeClass, type VolumeClass } from './linstor/find-volume-class.ts';
 export { type LinstorOrder, linstorOrders, providers } from './linstor/linstor-orders.ts';
 export { type NodeDisks, readNodeDisks } from './linstor/node-disks.ts';
+export { readLoneSnapshots } from './linstor/read-lone-snapshots.ts';
 export { readPaths } from './linstor/read-paths.ts';
 export { readStorage } from './linstor/read-storage.ts';
 export { readWishedCopies, type WishedCopies } from './linstor/read-wished-copies.ts';

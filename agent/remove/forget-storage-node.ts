@@ -1,11 +1,13 @@
 import { findLinstor, readStorage } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
+import { type Gate, pass, stop } from '../../core/plan/gate.ts';
 import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 import { cutShowsWithin } from '../storage/judge-going-down.ts';
 import { reasonsNotToLose } from './judge-copies.ts';
+import { snapshotsAtStake } from './left-behind.ts';
 
 const stillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-needed', {
   kind: 'operator',
@@ -26,6 +28,7 @@ export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock
     machine: name,
     after: [],
     timeout: minutes(10),
+    gates: [snapshotsElsewhere(name, kube)],
     async check(_past, signal) {
       const since = wholeSince;
       wholeSince = undefined;
@@ -44,3 +47,13 @@ export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock
     apply: (_found, signal) => kube(async (client) => (await findLinstor(client, signal))?.declareLost(name)),
   };
 }
+
+const snapshotsElsewhere = (name: string, kube: UseKube): Gate => ({
+  id: 'snapshots-elsewhere',
+  title: 'Other machines have each of its snapshots',
+  isFinal: true,
+  async check(_found, signal) {
+    const reasons = await kube((client) => snapshotsAtStake(client, name, signal));
+    return reasons.length > 0 ? stop(stillNeeded({ name, reasons })) : pass;
+  },
+});

@@ -21,6 +21,7 @@ import { evacuateNode } from './evacuate-node.ts';
 import { forgetEndpoint } from './forget-endpoint.ts';
 import { forgetStorage } from './forget-storage.ts';
 import { reasonsNotToLose } from './judge-copies.ts';
+import { afterEvacuation, leftBehind, readUnmovable } from './left-behind.ts';
 
 /** A machine out of everything that knows it, for good; it may leave the rack file then. Never throws. */
 export const runRemove = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
@@ -57,12 +58,13 @@ export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: 
   const seen = isSuccessor
     ? undefined
     : await machineFinder({ ...options.rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
-  const storage = await lookAtStorage(rack);
+  const { storage, unmovable = [] } = (await lookAtStorage(rack, name)) ?? {};
+  if (seen?.mode === 'configured' && unmovable.length > 0) throw leftBehind({ name, reasons: unmovable });
   if (seen?.mode === 'configured' && storage?.replicas.some(({ node }) => node === name) === true) {
     const moved = await evacuate(rack, entry, options);
     if (moved.kind !== 'done') return moved;
   } else
-    for (const reason of storage === undefined ? [] : reasonsNotToLose(storage, name))
+    for (const reason of [...(storage === undefined ? [] : reasonsNotToLose(storage, name)), ...unmovable])
       emit({ type: 'plan.doubted', reason: `Keep the disks of ${name}: ${reason}.` });
   return seen === undefined ? runProposal(rack, await proposeRemoveDead(rack, entry, options)) : resetIt(rack, options);
 }
@@ -86,14 +88,19 @@ async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: 
 }
 
 async function resetIt(rack: OpenRack, options: ResetOptions): Promise<RunOutcome> {
-  const proposal = await proposeReset(rack, options);
+  const proposal = await proposeReset(rack, options, (copies) =>
+    afterEvacuation(options.machine, rack.cluster.kube, copies),
+  );
   return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
 }
 
 /** Without Kubernetes nobody tells; then what DRBD has open on the machine is looked at before its disk is wiped. */
-const lookAtStorage = ({ cluster, options }: OpenRack) =>
+const lookAtStorage = ({ cluster, options }: OpenRack, name: string) =>
   cluster
-    .kube((client) => readStorage(client, options.stop))
+    .kube(async (client) => ({
+      storage: await readStorage(client, options.stop),
+      unmovable: await readUnmovable(client, name, options.stop),
+    }))
     .catch((thrown: unknown) => {
       const fault = faultFrom(thrown);
       if (fault.kind !== 'environment') throw fault;

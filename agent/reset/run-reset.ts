@@ -1,5 +1,6 @@
 import { defineFault, type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
+import type { Gate } from '../../core/plan/gate.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
@@ -47,10 +48,11 @@ const reset = (options: ResetOptions): RackJob =>
 export const resetSteps = (rack: OpenRack, options: ResetOptions): Plan =>
   resetPlan(resetSite(rack, entryOf(options), { isKubeThere: true, isRunning: true, approved: undefined }));
 
-/** One machine out of the cluster and back to maintenance mode, with the disk that is wiped. */
+/** One machine out of the cluster and back to maintenance mode, with the disk that is wiped. `tighten`: for who asks more of its volumes. */
 export async function proposeReset(
   rack: OpenRack,
   options: ResetOptions,
+  tighten = (copies: Gate) => copies,
 ): Promise<Proposal<string> | { readonly early: RunOutcome }> {
   const { memory, journal, watch } = rack;
   const { rackFile, machine: name, approval, offlineBecause, stop } = options;
@@ -68,7 +70,8 @@ export async function proposeReset(
   const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
   const isKubeThere = await isKubernetesThere(rack);
   const isRunning = talos?.mode !== 'maintenance';
-  const plan = resetPlan(resetSite(rack, entry, { isKubeThere, isRunning, approved, offlineBecause }));
+  const site = resetSite(rack, entry, { isKubeThere, isRunning, approved, offlineBecause });
+  const plan = resetPlan({ ...site, copies: tighten(site.copies) });
   const spec = { ...rackFile.spec, machines: [entry] };
   const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
   return {

@@ -11,6 +11,7 @@ import { pythonWith } from '../peers/python-with.ts';
 const rack = new StorageRack({ pools: [{ model: 'a' }] });
 rack.disksOf('n3')[0]?.joinGroup('linstor_data');
 rack.linstor.volumes.make('vol1', 'data', ['n1', 'n2']);
+rack.linstor.snapshots.push({ name: 'friday', resource_name: 'vol1', nodes: ['n1'], flags: ['SUCCESSFUL'] });
 
 let heard: object;
 const server = createServer((request, response) => {
@@ -98,6 +99,10 @@ describe('python-linstor and the simulated controller', () => {
       ['sc-vol1'],
     ],
     ['[n.node_a, n.node_b, len(n.properties)] for n in c.node_conn_list()[0].node_connections', [['n1', 'n2', 2]]],
+    [
+      '[s.resource_name, s.name, s.nodes, s.flags] for s in c.snapshot_dfn_list_raise().snapshots',
+      [['vol1', 'friday', ['n1'], ['SUCCESSFUL']]],
+    ],
   ])('reads %s', async (list, expected) => {
     expect(await ask(`[${list}]`)).toEqual(expected);
   });

@@ -16,6 +16,7 @@ type Route = (body: unknown, ...names: string[]) => ServiceAnswer | undefined;
 export class SimLinstor {
   readonly volumes = new SimVolumes();
   readonly pools = new SimPools();
+  readonly snapshots: { name: string; resource_name: string; nodes: string[]; flags?: string[] }[] = [];
   readonly #machines: readonly RackMachine[];
   readonly #store: Pick<KubeStore, 'find' | 'all'>;
   readonly #addresses = new Map<string, unknown>();
@@ -26,6 +27,7 @@ export class SimLinstor {
     'GET nodes': () => said(this.#satellites()),
     'GET view/storage-pools': () => said(this.pools.view()),
     'GET view/resources': () => said(this.volumes.view((one) => this.#isOnline(one))),
+    'GET view/snapshots': () => said(this.snapshots),
     'GET resource-definitions': () =>
       said([...this.volumes.ordered.keys()].map((name) => ({ name, resource_group_name: `sc-${name}` }))),
     'GET resource-groups': () =>
