@@ -1,4 +1,4 @@
-import { findLinstor, readStorage } from '../../cluster/index.ts';
+import { findLinstor, readStorage, readWishedCopies } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
@@ -27,7 +27,7 @@ export const evacuateNode = (name: string, kube: UseKube, after: readonly string
     const left = describeEvacuation(reading, name);
     if (left === undefined) return done;
     if (reading.nodes.some((node) => node.name === name && node.flags.includes('EVACUATE'))) return blocked(left);
-    const reasons = reasonsNotToEvacuate(reading, name);
+    const reasons = reasonsNotToEvacuate(reading, name, await kube((client) => readWishedCopies(client, signal)));
     if (reasons.length > 0) throw copiesLeft({ name, reasons });
     return todo(left);
   },

@@ -1,5 +1,6 @@
-import type { StorageReading } from '../../cluster/index.ts';
+import type { StorageReading, WishedCopies } from '../../cluster/index.ts';
 import { resourcesOn } from '../storage/judge-going-down.ts';
+import { isApart } from '../storage/repair/plan-copies.ts';
 import { nodeTroubles, resourceTroubles } from '../storage/resource-troubles.ts';
 
 /** Resources of which a node has the data. Clients and tie-breakers hold none. */
@@ -9,16 +10,25 @@ const copiesOn = (reading: StorageReading, name: string) =>
   );
 
 /** Why the copies on a node that runs cannot all be made anew elsewhere, a sentence each. */
-export const reasonsNotToEvacuate = (reading: StorageReading, name: string): readonly string[] =>
+export const reasonsNotToEvacuate = (
+  reading: StorageReading,
+  name: string,
+  wished: ReadonlyMap<string, WishedCopies>,
+): readonly string[] =>
   copiesOn(reading, name).flatMap(([resource, replicas]) => {
     if (replicas.some(({ hasDrbd }) => !hasDrbd)) return [`${resource} is a local volume, which nobody copies`];
     const [trouble] = resourceTroubles(replicas, reading.nodes);
     if (trouble !== undefined) return [`${resource}: ${trouble}`];
-    const isFree = (node: string) =>
-      nodeTroubles(node, reading.nodes).length === 0 && replicas.every((one) => one.node !== node || one.isDiskless);
-    return reading.pools.some(({ node, problems }) => problems.length === 0 && isFree(node))
+    const copies = replicas.filter(({ isDiskless }) => !isDiskless);
+    const places = reading.pools
+      .filter((pool) => pool.problems.length + nodeTroubles(pool.node, reading.nodes).length === 0)
+      .filter((pool) => copies.some(({ volumes }) => volumes[0]?.pool === pool.name))
+      .filter((pool) => copies.every(({ node }) => node !== pool.node));
+    if (places.length === 0) return [`${resource} has a copy on every machine that has its pool`];
+    const staying = copies.filter(({ node }) => node !== name);
+    return places.some((pool) => isApart(pool, staying, wished.get(resource)?.zones))
       ? []
-      : [`${resource} has a copy on every machine that has a pool`];
+      : [`${resource} has a copy in every failure domain that has a pool for it`];
   });
 
 /** Why the copies on a node that is gone may still be needed, a sentence each. */
@@ -29,6 +39,9 @@ export const reasonsNotToLose = (reading: StorageReading, name: string): readonl
     // One that is alone calls itself current also when it was cut off long before.
     if (left.length * 2 <= replicas.length)
       return [`${resource} has no majority without it, so nobody knows whether what is left is current`];
+    // A tie-breaker has no data by which it could tell the one that is left that it is behind.
+    if (left.every(({ isDiskless, isUnusable }) => isDiskless || isUnusable))
+      return [`DRBD lets nobody use what is left of ${resource}, which may be behind`];
     return resourceTroubles(left, reading.nodes)
       .slice(0, 1)
       .map((trouble) => `${resource}: ${trouble}`);

@@ -28,6 +28,7 @@ const drbd = z.object({
       }),
     )
     .default([]),
+  promotion_score: z.number().optional(),
   connections: z.record(z.string(), z.object({ connected: z.boolean(), message: z.string().optional() })).default({}),
 });
 

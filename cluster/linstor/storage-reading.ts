@@ -32,6 +32,8 @@ export interface Replica {
   readonly isDiskless: boolean;
   /** Without DRBD nobody copies it. */
   readonly hasDrbd: boolean;
+  /** DRBD would let nobody write here, as on a copy that has lost its majority; it may call itself `UpToDate` all the same. */
+  readonly isUnusable?: boolean;
   /** Of its devices: 1000 of `/dev/drbd1000`. */
   readonly minors: readonly number[];
   /** As its users see it. */
@@ -91,6 +93,7 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAns
     flags,
     isDiskless: flags.includes('DISKLESS'),
     hasDrbd: drbd !== undefined,
+    ...(drbd?.drbd?.promotion_score === 0 && { isUnusable: true }),
     minors: minors.filter((minor) => minor !== undefined),
     sizeBytes: bytesOf(drbd?.drbd?.drbd_volumes[0]?.usable_size_kib),
     connections: mapWords(drbd?.drbd?.connections ?? {}, ({ connected, message = 'not connected' }) =>

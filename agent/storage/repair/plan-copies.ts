@@ -78,5 +78,10 @@ export function planCopies(
   return { orders, short };
 }
 
-const isApart = ({ node }: StoragePool, others: readonly Pick<Replica, 'node'>[], zones: WishedCopies['zones']) =>
+/** Whether a copy in this pool shares no failure domain with these, where that is asked for. */
+export const isApart = (
+  { node }: StoragePool,
+  others: readonly Pick<Replica, 'node'>[],
+  zones: WishedCopies['zones'],
+): boolean =>
   zones === undefined || (zones.has(node) && others.every((other) => zones.get(other.node) !== zones.get(node)));
