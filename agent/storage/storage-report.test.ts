@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { linstorReading } from '../../test/recorded/recorded-storage.ts';
+import { drbdReading, linstorReading } from '../../test/recorded/recorded-storage.ts';
 import { storageReport } from './storage-report.ts';
 
 const troubled = (...names: Parameters<typeof linstorReading>) =>
@@ -31,6 +31,25 @@ describe('storageReport', () => {
     expect(troubled('view-resources-one-satellite-offline', 'nodes-one-offline')).toEqual([
       ...['volume vol1 n1', 'volume vol1 n2', 'volume vol1 n3', 'node n2 n2', 'node n3 n3'],
     ]);
+  });
+
+  it('puts the worst first: no good copy, a split brain, a full pool, a cut link, and last a copy that is being filled', () => {
+    const well = linstorReading('view-resources-2-plus-tiebreaker');
+    const volumes = {
+      well,
+      filling: linstorReading('view-resources-syncing'),
+      cut: drbdReading('06'),
+      split: drbdReading('17'),
+      unfilled: drbdReading('01'),
+    };
+    const replicas = Object.entries(volumes).flatMap(([resource, reading]) =>
+      reading.replicas
+        .filter((one) => resource !== 'split' || one.resource === 'r1')
+        .map((one) => ({ ...one, resource })),
+    );
+    const pools = well.pools.slice(0, 1).map((pool) => ({ ...pool, name: 'full', freeBytes: 1e6 }));
+    const names = new Set(storageReport({ ...well, pools, replicas }).map(({ name }) => name));
+    expect([...names].slice(0, 6)).toEqual(['unfilled', 'split', 'full', 'cut', 'filling', 'well']);
   });
 
   it('tells a pool that is nearly full, and one of which nothing is known', () => {

@@ -1,5 +1,6 @@
 import type { Replica, StoragePool, StorageReading } from '../../cluster/index.ts';
 import { nodeTroubles, resourceTroubles } from './resource-troubles.ts';
+import { worstFirst } from './worst-first.ts';
 
 /** A node, a pool of one node, or one node's part of a volume. */
 export interface StorageLine {
@@ -24,20 +25,16 @@ export interface StorageLine {
 /** Writes to a thin pool that is full hang, so that it is told while something can still be done. */
 const scarce = 0.1;
 
-/** Everything of one look, what is in trouble first. */
+/** Everything of one look, the worst first. */
 export function storageReport(reading: StorageReading): readonly StorageLine[] {
   const { nodes, pools, replicas } = reading;
-  const lines: readonly StorageLine[] = [
-    ...[...Map.groupBy(replicas, ({ resource }) => resource).values()].flatMap((all) => volumeLines(all, reading)),
-    ...pools.map(poolLine),
-    ...nodes.map(({ name, connection }) => ({
-      ...{ kind: 'node' as const, name, node: name },
-      state: connection,
-      troubles: nodeTroubles(name, nodes),
-    })),
-  ];
-  const isWell = ({ troubles }: StorageLine) => Number(troubles.length === 0);
-  return lines.toSorted((one, other) => isWell(one) - isWell(other));
+  return worstFirst<StorageLine>([
+    ...[...Map.groupBy(replicas, ({ resource }) => resource).values()].map((all) => volumeLines(all, reading)),
+    ...pools.map((pool) => [poolLine(pool)]),
+    ...nodes.map(({ name, connection }) => [
+      { kind: 'node' as const, name, node: name, state: connection, troubles: nodeTroubles(name, nodes) },
+    ]),
+  ]);
 }
 
 function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): readonly StorageLine[] {
