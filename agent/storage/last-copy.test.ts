@@ -1,106 +1,66 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { StorageReading } from '../../cluster/index.ts';
+import type { Replica, StorageReading } from '../../cluster/index.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { DrbdCopies } from '../../test/fakes/drbd-copies.ts';
 import { judgeGoingDown, type Look } from './judge-going-down.ts';
 
-const names = ['n1', 'n2'] as const;
-const pairs = names.flatMap((from) => names.filter((to) => to !== from).map((to) => ({ from, to })));
+/** What happens between two looks, which are five seconds apart. */
+const moment = fc.array(
+  fc.record({
+    kind: fc.constantFrom('cut', 'notice', 'notice', 'mend', 'write', 'write', 'catchUp', 'satellite'),
+    from: fc.nat(2),
+    to: fc.nat(1),
+  }),
+  { maxLength: 3 },
+);
+type Moment = typeof moment extends fc.Arbitrary<infer One> ? One : never;
 
-/**
- * Two copies as DRBD keeps them without a quorum. Each end finds out by itself that a cable is cut, and calls its own disk up to date all the
- * while; a write waits for every peer that the writer believes in.
- */
-class Copies {
-  readonly #written = new Map<string, number>(names.map((name) => [name, 0]));
-  readonly #cut = new Set<string>();
-  readonly #believes = new Set(pairs.map(({ from, to }) => `${from}>${to}`));
-  readonly #syncing = new Map<string, string>();
+/** By how many looks LINSTOR is behind each node: 20 s at most. */
+const lags = fc.tuple(fc.nat(4), fc.nat(4), fc.nat(4));
 
-  /** Cuts the cable between two, or mends it: then who is behind begins to catch up. */
-  toggle(one: string, other: string): void {
-    const cable = [one, other].toSorted().join();
-    if (!this.#cut.delete(cable)) {
-      this.#cut.add(cable);
-      return;
+/** What LINSTOR shows at each look, with the copies as they were then. It keeps the last words of a satellite that is offline. */
+function* live(names: readonly string[], moments: readonly Moment[], behind: readonly number[]) {
+  const copies = new DrbdCopies(names);
+  const said = new Map<string, Replica[]>(names.map((name) => [name, [copies.replicaOn(name)]]));
+  const offline = new Set<string>();
+  const shown = (name: string, at: number) => said.get(name)?.slice(-1 - (behind[at] ?? 0))[0] ?? [];
+  for (const events of moments) {
+    for (const { kind, from, to } of events) {
+      const one = names[from % names.length] ?? '';
+      const other = names.filter((name) => name !== one)[to % (names.length - 1)] ?? '';
+      if (kind !== 'satellite') copies[kind](one, other);
+      else if (!offline.delete(one)) offline.add(one);
     }
-    const [behind, ahead] = [one, other].toSorted((a, b) => this.writesOf(a) - this.writesOf(b)) as [string, string];
-    if (this.writesOf(behind) < this.writesOf(ahead)) this.#syncing.set(behind, ahead);
-    this.#believes.add(`${one}>${other}`).add(`${other}>${one}`);
-  }
-
-  /** One end finds out. */
-  notice(from: string, to: string): void {
-    if (this.#cut.has([from, to].toSorted().join())) this.#believes.delete(`${from}>${to}`);
-  }
-
-  write(from: string): void {
-    const peers = names.filter((to) => this.#believes.has(`${from}>${to}`));
-    if (this.#syncing.has(from) || peers.some((to) => this.#cut.has([from, to].toSorted().join()))) return;
-    const next = Math.max(...this.#written.values()) + 1;
-    for (const name of [from, ...peers]) if (!this.#syncing.has(name)) this.#written.set(name, next);
-  }
-
-  catchUp(name: string): void {
-    const source = this.#syncing.get(name);
-    if (source === undefined || this.#cut.has([name, source].toSorted().join())) return;
-    this.#written.set(name, this.writesOf(source));
-    this.#syncing.delete(name);
-  }
-
-  writesOf(name: string): number {
-    return this.#written.get(name) ?? 0;
-  }
-
-  read(): StorageReading {
-    const word = (from: string, to: string) => (this.#believes.has(`${from}>${to}`) ? 'Connected' : 'Connecting');
-    const step = (from: string, to: string) => (this.#syncing.get(from) === to ? 'SyncTarget' : 'Established');
-    const others = (from: string) => names.filter((to) => to !== from);
-    return {
-      pools: [],
-      nodes: names.map((name) => ({ name, connection: 'ONLINE', flags: [] })),
-      replicas: names.map((node) => ({
-        ...{ resource: 'r0', node, flags: [], isDiskless: false, hasDrbd: true, minors: [] },
-        connections: Object.fromEntries(others(node).map((to) => [to, word(node, to)])),
-        volumes: [
-          {
-            number: 0,
-            diskState: this.#syncing.has(node) ? 'Inconsistent' : 'UpToDate',
-            replication: Object.fromEntries(others(node).map((to) => [to, step(node, to)])),
-          },
-        ],
-      })),
-    };
+    for (const name of names) if (!offline.has(name)) said.get(name)?.push(copies.replicaOn(name));
+    const nodes = names.map((name) => ({ name, connection: offline.has(name) ? 'OFFLINE' : 'ONLINE', flags: [] }));
+    yield { copies, reading: { pools: [], nodes, replicas: names.flatMap(shown) } satisfies StorageReading };
   }
 }
 
-const event = fc.record({
-  kind: fc.constantFrom('toggle', 'notice', 'write', 'write', 'catchUp', 'look'),
-  pair: fc.constantFrom(...pairs),
-});
-
-it('no sequence of cuts, writes and looks lets the last current copy go', () => {
-  let allowed = 0;
-  fc.assert(
-    fc.property(fc.array(event, { maxLength: 40 }), (events) => {
-      const copies = new Copies();
-      const looks: Look[] = [];
-      for (const { kind, pair } of events) {
-        if (kind === 'toggle') copies.toggle(pair.from, pair.to);
-        if (kind === 'notice') copies.notice(pair.from, pair.to);
-        if (kind === 'write') copies.write(pair.from);
-        if (kind === 'catchUp') copies.catchUp(pair.from);
-        if (kind !== 'look') continue;
-        looks.push({ at: seconds(looks.length * 25), reading: copies.read() });
-        const newest = Math.max(...names.map((name) => copies.writesOf(name)));
+it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
+  'no sequence of cuts, writes and late or missing answers lets one of %j go with what only it had when the gate began',
+  { timeout: 600_000 },
+  (names) => {
+    const seen = { free: 0, endangered: 0 };
+    const moments = fc.array(fc.oneof(fc.constant<Moment>([]), moment), { maxLength: 30, size: 'max' });
+    const property = fc.property(moments, lags, (all, behind) => {
+      const looks: (Look & { readonly written: readonly number[] })[] = [];
+      for (const { copies, reading } of live(names, all, behind)) {
+        looks.push({ at: seconds(looks.length * 5), reading, written: [...copies.written] });
         for (const gone of names) {
-          if (judgeGoingDown(looks.slice(-2), gone).kind !== 'free') continue;
-          allowed += 1;
-          expect(names.some((name) => name !== gone && copies.writesOf(name) === newest)).toBe(true);
+          const isKept = (write: number) => names.some((name) => name !== gone && copies.has(name, write));
+          if (!copies.written.every(isKept)) seen.endangered += 1;
+          // The gate may have begun at any look, and goes on until it has a verdict.
+          const since = looks.findLastIndex((_, at) => judgeGoingDown(looks.slice(at), gone).kind !== 'look-on');
+          if (since < 0 || judgeGoingDown(looks.slice(since), gone).kind !== 'free') continue;
+          seen.free += 1;
+          if (!looks[since]?.written.every(isKept)) return false;
         }
       }
-    }),
-    { numRuns: 3000 },
-  );
-  expect(allowed).toBeGreaterThan(100);
-});
+      return true;
+    });
+    fc.assert(property, { numRuns: 1000, seed: 13 });
+    expect(Math.min(seen.free, seen.endangered)).toBeGreaterThan(30);
+  },
+);
