@@ -57,8 +57,10 @@ export const releaseNeeds: readonly ReleaseNeed[] = [
   {
     // Up to v1.14.4 nothing is loaded on demand (release notes of v1.14.5).
     id: 'drbd-transport',
-    missing: ({ to, extensions, modules }) =>
-      /^v1\.14\.[0-4]($|-)/.test(to) && extensions.includes('drbd') && !modules.includes('drbd_transport_tcp')
+    missing: ({ to, extensions, inUse = [], modules }) =>
+      /^v1\.14\.[0-4]($|-)/.test(to) &&
+      [...extensions, ...inUse].includes('drbd') &&
+      !modules.includes('drbd_transport_tcp')
         ? `uses DRBD, which would reach no other machine: take Talos v1.14.5 or later, or bring a patch first that names drbd_transport_tcp`
         : undefined,
   },
