@@ -63,6 +63,10 @@ describe('the order', () => {
     const pairs = ids.flatMap((id) => (cozystack.get(id) ?? []).map((need) => [need, id] as const));
     const both = pairs.filter(([need]) => ids.includes(need));
     expect(both.length).toBeGreaterThan(40);
-    for (const [need, id] of both) expect(ids.indexOf(need), `${need} before ${id}`).toBeLessThan(ids.indexOf(id));
+    const waitedFor = (id: string): readonly string[] =>
+      needsOf(components[ids.indexOf(id)]!, components).flatMap((need) => [need, ...waitedFor(need)]);
+    expect(both.filter(([need, id]) => !waitedFor(id).includes(need)).map(([need, id]) => `${id}: ${need}`)).toEqual(
+      [],
+    );
   });
 });

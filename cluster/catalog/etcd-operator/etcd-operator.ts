@@ -8,6 +8,7 @@ export const etcdOperator: Component = {
   chart: { repository: 'oci://ghcr.io/cozystack/charts', name: 'etcd-operator', version: '0.5.4' },
   namespace: { name: 'etcd-operator' },
   needs: ['cert-manager'],
+  after: ['vertical-pod-autoscaler'],
   images: ['ghcr.io/cozystack/etcd-operator:v0.5.4', 'ghcr.io/kube-rbac-proxy/kube-rbac-proxy:v0.22.0'],
   isKept: true,
 };

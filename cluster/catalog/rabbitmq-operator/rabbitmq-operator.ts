@@ -11,6 +11,7 @@ export const rabbitmqOperator: Component = {
   },
   namespace: { name: 'rabbitmq-system' },
   needs: ['network'],
+  after: ['cert-manager'],
   images: ['rabbitmqoperator/cluster-operator:2.9.0'],
   isKept: true,
 };

@@ -19,7 +19,7 @@ export const verticalPodAutoscaler: Component = {
   namespace: { name: 'vertical-pod-autoscaler' },
   values: () => ({ crds: { enabled: false } }),
   needs: ['network'],
-  after: ['metrics-server'],
+  after: ['metrics-server', 'cert-manager'],
   images: [
     'registry.k8s.io/autoscaling/vpa-admission-controller:1.5.1',
     'registry.k8s.io/autoscaling/vpa-recommender:1.5.1',
