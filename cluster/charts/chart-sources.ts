@@ -33,10 +33,12 @@ export function chartSources(id: string, chart: Chart, { mirror, pins }: Origins
     });
     return { kind: inRegistry.kind, sources: [inRegistry] };
   }
+  // In git a chart may have the same version at every tag.
+  const inGit = { chart: `./${folder ?? ''}`, reconcileStrategy: 'Revision' };
   const [home, inHome] =
     folder === undefined
       ? [source('HelmRepository', { url: repository }), { chart: name, version }]
-      : [source('GitRepository', { url: repository, ref: { tag: version } }), { chart: `./${folder}` }];
+      : [source('GitRepository', { url: repository, ref: { tag: version } }), inGit];
   const packed = source('HelmChart', { ...inHome, sourceRef: { kind: home.kind, name: id } });
   return { kind: packed.kind, sources: [home, packed] };
 }

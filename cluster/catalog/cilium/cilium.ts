@@ -50,6 +50,8 @@ export const cilium: Component = {
     hubble: { enabled: false },
     // Looked at when the operator starts, and its definitions have to be there by then.
     gatewayAPI: { enabled: has('gateway-api') },
+    // Else it puts the file aside by which kubelets find Multus. Behind Kube-OVN it touches none.
+    ...(has('multus') ? { cni: { exclusive: false } } : {}),
     ...(has('kube-ovn') ? chainedValues : {}),
   }),
   objects: ({ has }) => (has('kube-ovn') ? [chainedConfig] : []),

@@ -13,6 +13,7 @@ export const clickhouseOperator: Component = {
     repository: 'https://docs.altinity.com/clickhouse-operator',
     name: 'altinity-clickhouse-operator',
     version: '0.25.2',
+    digest: '1c3e7c233c697143ae098d7109e4e49be4a9e109f1f688aceed7e0736984da0c',
   },
   namespace: { name: 'clickhouse-operator' },
   values: ({ dnsDomain }) => ({

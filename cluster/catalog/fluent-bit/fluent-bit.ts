@@ -5,7 +5,12 @@ export const fluentBit: Component = {
   title: 'Fluent Bit',
   purpose: 'brings the logs of all pods to Loki',
   license: 'Apache-2.0',
-  chart: { repository: 'https://fluent.github.io/helm-charts', name: 'fluent-bit', version: '0.48.9' },
+  chart: {
+    repository: 'https://fluent.github.io/helm-charts',
+    name: 'fluent-bit',
+    version: '0.48.9',
+    digest: 'bbc6500b93ab4dca44872d6ab9fb0ac6b84409202c952a6802b62ef03c5e6dc8',
+  },
   namespace: { name: 'fluent-bit', privileged: true },
   values: ({ dnsDomain }) => ({
     config: {

@@ -1,20 +1,25 @@
 import type { Component } from '../component.ts';
 
+const version = '26.3.6-edge';
+
 export const kamaji: Component = {
   id: 'kamaji',
   title: 'Kamaji',
   purpose: 'control planes of further clusters, as pods',
   license: 'Apache-2.0',
+  note: 'For a mirror, pack its chart with `--version`.',
   // Its Helm repository has only a chart that goes on changing under one version.
   chart: {
     repository: 'https://github.com/clastix/kamaji',
     folder: 'charts/kamaji',
     name: 'kamaji',
-    version: '26.3.6-edge',
+    version,
   },
   namespace: { name: 'kamaji-system' },
   values: ({ replicas }) => ({
     replicaCount: replicas(2),
+    // At every tag the chart names `latest`.
+    image: { tag: version, pullPolicy: 'IfNotPresent' },
     // A cluster has an etcd of its own, which the etcd operator runs.
     'kamaji-etcd': { deploy: false },
     defaultDatastoreName: '',
@@ -23,6 +28,6 @@ export const kamaji: Component = {
     resources: { limits: { memory: '512Mi' } },
   }),
   needs: ['cert-manager'],
-  images: ['clastix/kamaji:26.3.6-edge'],
+  images: [`clastix/kamaji:${version}`],
   isKept: true,
 };

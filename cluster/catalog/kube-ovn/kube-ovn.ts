@@ -54,7 +54,7 @@ export const kubeOvn: Component = {
       },
     },
   },
-  images: ['docker.io/kubeovn/kube-ovn:v1.15.10'],
+  images: ['docker.io/kubeovn/kube-ovn:v1.15.10', 'docker.io/kubeovn/vpc-nat-gateway:v1.15.10'],
   isKept: true,
 };
 

@@ -62,7 +62,8 @@ const cluster: KubeObject = {
   apiVersion: 'piraeus.io/v1',
   kind: 'LinstorCluster',
   metadata: { name: 'linstorcluster' },
-  spec: {},
+  // Else a control plane that runs no workloads gets no satellite, and its disks no pool.
+  spec: { tolerations: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' }] },
 };
 
 /** Talos has neither systemd nor kernel headers, and its /etc cannot be written: what wants them would wait for ever. */

@@ -36,6 +36,8 @@ export const loki: Component = {
         ],
       },
     },
+    // Two of its pods share no node, so on a single one the next would never start.
+    gateway: { deploymentStrategy: { type: 'Recreate' } },
     // The chart asks for nearly 10 GiB.
     chunksCache: { allocatedMemory: 512 },
   }),

@@ -1,4 +1,5 @@
 import type { Component } from '../component.ts';
+import { patches } from './multus-patches.ts';
 
 export const multus: Component = {
   id: 'multus',
@@ -9,10 +10,10 @@ export const multus: Component = {
     url: 'https://raw.githubusercontent.com/k8snetworkplumbingwg/multus-cni/v4.3.0/deployments/multus-daemonset-thick.yml',
     version: 'v4.3.0',
     // The manifest of the release names an image that goes on changing.
-    changes: { images: [{ name: 'ghcr.io/k8snetworkplumbingwg/multus-cni', newTag: 'v4.3.0-thick' }] },
+    changes: { images: [{ name: 'ghcr.io/k8snetworkplumbingwg/multus-cni', newTag: 'v4.3.0-thick' }], patches },
   },
   namespace: { name: 'kube-system' },
-  needs: ['network'],
+  needs: ['cilium', 'network'],
   images: ['ghcr.io/k8snetworkplumbingwg/multus-cni:v4.3.0-thick'],
   isKept: true,
 };

@@ -20,6 +20,8 @@ export const oncall: Component = {
   namespace: { name: namespace },
   values: ({ dnsDomain }) => ({
     base_url: `oncall-engine.${namespace}.svc.${dnsDomain}:8080`,
+    // It would have that address for its host, and no host has a port.
+    ingress: { enabled: false },
     // What the chart would bring has images that nobody publishes any more.
     'ingress-nginx': { enabled: false },
     'cert-manager': { enabled: false },
@@ -45,7 +47,13 @@ export const oncall: Component = {
       apiVersion: 'postgresql.cnpg.io/v1',
       kind: 'Cluster',
       metadata: { name: 'oncall-db', namespace },
-      spec: { instances: replicas(2), storage: { size: '10Gi', storageClass: 'local' } },
+      spec: {
+        instances: replicas(2),
+        storage: { size: '10Gi', storageClass: 'local' },
+        affinity: { podAntiAffinityType: 'required' },
+        // The budget of a single copy lets no node be drained, ever.
+        enablePDB: replicas(2) > 1,
+      },
     },
     {
       apiVersion: 'databases.spotahome.com/v1',

@@ -8,17 +8,25 @@ export const seaweedfs: Component = {
   title: 'SeaweedFS',
   purpose: 'buckets, by S3',
   license: 'Apache-2.0',
-  chart: { repository: 'https://seaweedfs.github.io/seaweedfs/helm', name: 'seaweedfs', version: '4.31.0' },
+  note: 'It asks for no keys before the first bucket is ordered.',
+  chart: {
+    repository: 'https://seaweedfs.github.io/seaweedfs/helm',
+    name: 'seaweedfs',
+    version: '4.31.0',
+    digest: 'c03d79b5eb4e79c95f06bb23e5fbccce8eccae2c1ccd9fa8fe01ab6bc03feddd',
+  },
   namespace: { name: 'seaweedfs' },
-  values: ({ voters, replicas, has }) => ({
+  values: ({ voters, replicas, has, dnsDomain }) => ({
     fullnameOverride: 'seaweedfs',
     global: { seaweedfs: { enableSecurity: true } },
     master: { replicas: voters, data: onVolume('1Gi'), logs: { type: '' } },
     volume: { replicas: replicas(2), dataDirs: [{ name: 'data', maxVolumes: 0, ...onVolume('50Gi') }] },
     // It alone knows which file is where, in a database in its volume, which two of them could not share.
     filer: { replicas: 1, data: onVolume('5Gi'), logs: { type: '' } },
+    // Not `enableAuth`: with keys in a file it would not hear of those that are made for buckets.
     s3: { enabled: true, replicas: replicas(2), logs: { type: '' } },
-    cosi: { enabled: has('objectstorage-controller') },
+    // The chart would tell the owner of a bucket HTTPS and port 443, where nobody answers.
+    cosi: { enabled: has('objectstorage-controller'), endpoint: `http://seaweedfs-s3.seaweedfs.svc.${dnsDomain}:8333` },
   }),
   needs: ['storage'],
   after: ['objectstorage-controller'],

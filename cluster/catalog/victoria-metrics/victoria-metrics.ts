@@ -20,7 +20,10 @@ export const victoriaMetrics: Component = {
     digest: 'e6d5409cbb54c8fb1ad69f9eefeb5d8b28b548fd8e13b8b425d0611aa227a92a',
   },
   namespace: { name: namespace },
-  values: () => ({ admissionWebhooks: { enabled: true, certManager: { enabled: true } } }),
+  values: ({ dnsDomain }) => ({
+    global: { cluster: { dnsDomain: `${dnsDomain}.` } },
+    admissionWebhooks: { enabled: true, certManager: { enabled: true } },
+  }),
   config: ({ dnsDomain }) => [
     {
       apiVersion,
