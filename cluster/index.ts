@@ -4,6 +4,7 @@ export { fluxLacks } from './catalog/flux/flux-lacks.ts';
 export { withNodeAgent } from './catalog/node-agent/with-node-agent.ts';
 export { nodeNeeds } from './catalog/node-needs.ts';
 export { type PlatformProblem, selectComponents } from './catalog/select-components.ts';
+export { findStaleClasses, type StaleClass } from './catalog/storage/stale-classes.ts';
 export { storageProblems } from './catalog/storage/storage-problems.ts';
 export { chartMediaType } from './charts/chart-sources.ts';
 export { type Pins, pinsOf, withPinnedImages } from './charts/pins.ts';

@@ -1,3 +1,4 @@
+import { findStaleClasses } from '../catalog/storage/stale-classes.ts';
 import { fluxNamespace, revisionOf } from '../flux/flux-objects.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { digList, digText, type KubeObject, nameOf } from '../kube/kube-object.ts';
@@ -22,6 +23,9 @@ export async function readLayer(
     return { kind: 'waiting', reason: `${missing}: commit what \`rackwright platform render\` writes, or \`push\` it` };
   }
   const is = await readObjects([...objects.map(referenceTo), ...watches], client, signal, ready);
+  const [stale] = isFollowed || is.kind !== 'ready' ? [] : await findStaleClasses(objects, client, signal);
+  if (stale !== undefined)
+    return { kind: 'waiting', reason: `${nameOf(stale.wanted)} was made for other machines: run \`rackwright up\`` };
   if (kustomization === undefined || (is.kind !== 'ready' && !cannotApply(kustomization))) return is;
   const says = readiness(kustomization);
   if (says.kind !== 'ready') return readingOf(kustomization, says);

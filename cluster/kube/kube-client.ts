@@ -10,6 +10,9 @@ import { answerOfProgram, proxyTo, type ServicePath } from './service-proxy.ts';
 /** Owner of every field that Rackwright applies. */
 export const fieldManager = 'rackwright';
 
+export const isAppliedByUs = (object: KubeObject): boolean =>
+  digList(object, 'metadata', 'managedFields').some((one) => dig(one, 'manager') === fieldManager);
+
 /**
  * Asks and changes one cluster. Every request ends within 10 s; faults: `kube/unreachable`, `kube/unavailable` and
  * `kube/not-found` (waiting may help), `kube/forbidden`, `kube/rejected` and `kube/conflict` (the operator must act).

@@ -1,6 +1,6 @@
 import type { Layer } from '../delivery/layers.ts';
 import { fluxNamespace } from '../flux/flux-objects.ts';
-import { fieldManager, type KubeClient } from '../kube/kube-client.ts';
+import { isAppliedByUs, type KubeClient } from '../kube/kube-client.ts';
 import { dig, digList, digText, type KubeObject, nameOf } from '../kube/kube-object.ts';
 
 interface LeftOver {
@@ -49,6 +49,3 @@ const appliedBy = (kustomization: KubeObject | undefined) =>
     const [namespace = '', name = '', , kind = ''] = digText(entry, 'id')?.split('_') ?? [];
     return nameOf({ kind, metadata: { name, ...(namespace === '' ? {} : { namespace }) } });
   });
-
-const isAppliedByUs = (object: KubeObject) =>
-  digList(object, 'metadata', 'managedFields').some((one) => digText(one, 'manager') === fieldManager);

@@ -64,6 +64,9 @@ describe('rackwright up with a platform and without a repository', () => {
         /^LAYER .*\nmetrics-server +HelmRepository \S+ +add *\nmetrics-server +HelmChart \S+ +add *\nmetrics-server +HelmRelease \S+ +add *\n$/,
       );
       expectExit(diff, 2);
+      await site.changeFile((text) => `${text}storage: { replicas: 1 }\n`);
+      const fewer = await site.run(['platform', 'status'], { isPlain: true });
+      expect(fewer.out).toContain('StorageClass replicated was made for other machines');
       expectExit(await site.up(), 0);
       expectExit(await site.run(['platform', 'status'], { isPlain: true }), 0);
 

@@ -1,0 +1,27 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isAppliedByUs, type KubeClient } from '../../kube/kube-client.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+
+export interface StaleClass {
+  readonly wanted: KubeObject;
+  readonly isThere: boolean;
+}
+
+/**
+ * The StorageClasses among these objects that the cluster lacks, or has as `up` made them for other machines and pools.
+ * One that somebody else has made is his.
+ */
+export async function findStaleClasses(
+  objects: readonly KubeObject[],
+  client: Pick<KubeClient, 'get'>,
+  signal?: AbortSignal,
+): Promise<readonly StaleClass[]> {
+  const stale: StaleClass[] = [];
+  for (const wanted of objects.filter(({ kind }) => kind === 'StorageClass')) {
+    const there = await client.get(wanted.apiVersion, wanted.kind, wanted.metadata.name, undefined, signal);
+    const differs = (key: string) => !isDeepStrictEqual(there?.[key], wanted[key]);
+    if (there === undefined || (isAppliedByUs(there) && ['parameters', 'allowedTopologies'].some(differs)))
+      stale.push({ wanted, isThere: there !== undefined });
+  }
+  return stale;
+}
