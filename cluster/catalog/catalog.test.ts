@@ -5,10 +5,12 @@ import { problemsOf } from '../../test/catalog/definition-problems.ts';
 import { everyTemplate } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { cozystackPackage } from '../cozystack/cozystack-package.ts';
+import { chartObjects } from '../delivery/chart-objects.ts';
 import { platformLayers } from '../delivery/layers.ts';
 import { dig, type KubeObject } from '../kube/kube-object.ts';
 import { catalog } from './catalog.ts';
 import { platformFacts } from './platform-facts.ts';
+import { template } from './template/template.ts';
 
 const everything = rackWith({ with: catalog.map(({ id }) => id), serviceAddresses: ['10.0.0.200-10.0.0.220'] });
 const racks: readonly (readonly [string, RackSpec])[] = [1, 2, 3, 9].map((nodes) => [
@@ -33,6 +35,13 @@ describe('the catalog', () => {
       expect(Object.values(module)).toContain(catalog.find((one) => one.id === id));
     }
     expect(new Set(catalog.map(({ id }) => id)).size).toBe(catalog.length);
+  });
+
+  it('has a template that is a component as it stands', () => {
+    const facts = platformFacts(everything, catalog);
+    const release = chartObjects(template, template.chart!, template.values!(facts), facts);
+    expect([...release, ...template.config!(facts)].flatMap(problemsOf)).toEqual([]);
+    expect(catalog.map(({ id }) => id)).toEqual(expect.arrayContaining([...template.needs!, ...template.after!]));
   });
 
   it.each(withSource.map((one) => [one.id, one] as const))('sets only values that %s has', (id, component) => {
