@@ -6,6 +6,7 @@ import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { ferretdbImages } from '../catalog/ferretdb/ferretdb-objects.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
+import { serviceCharts } from '../services/chart/service-charts.ts';
 import { renderTree } from './render-tree.ts';
 
 const objectsIn = (text: string) => parseAllDocuments(text).map((one) => one.toJS() as KubeObject);
@@ -112,6 +113,21 @@ describe('renderTree', () => {
       // A list of health checks names the sources by their kinds.
       const inRegistry = JSON.stringify(rest(online)).replaceAll(/HelmRepository.*?HelmChart/g, 'OCIRepository');
       expect(rest(mirrored)).toEqual(JSON.parse(inRegistry));
+    });
+
+    it('gives services the same values, schemas and objects, but for where their charts come from', () => {
+      const chartsOf = (platform: object) => serviceCharts(rackWith(platform)).flatMap(({ files }) => files);
+      const rest = (platform: object) =>
+        chartsOf(platform)
+          .filter(({ path }) => !path.endsWith('/Chart.yaml'))
+          .flatMap(({ text }) => text.split('---\n'))
+          .filter((text) => !text.startsWith('apiVersion: source.toolkit.'))
+          .map((text) => text.replace('kind: HelmChart', 'kind: OCIRepository'));
+      expect(rest({ ...all, source })).toEqual(rest(all));
+      const urls = chartsOf({ ...all, source }).flatMap(
+        ({ text }) => text.match(/(?<=^ +url: )(https?|oci):\S+/gm) ?? [],
+      );
+      expect(urls).toEqual([`${source.charts}/nats`, `${source.charts}/cilium`]);
     });
 
     it('has each chart in the same version, with the credentials and the authority of the mirror', () => {
