@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseRackFile } from '../../rack/file/parse-rack-file.ts';
 import { handedOff } from './whole-install.ts';
 
-const next = (machine: string, platform = '') => {
+const ending = (machine: string, platform = '') => {
   const text = `
 apiVersion: rackwright.dev/v1alpha1
 kind: Rack
@@ -17,8 +17,16 @@ machines:
 flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://r/x', tag: latest } }
 ${platform}`;
   const rackFile = parseRackFile('lab.yaml', text);
-  return handedOff({ accessFiles: { kubeconfig: 'k', talosconfig: 't' }, options: { rackFile } } as never).next;
+  return handedOff({ accessFiles: { kubeconfig: 'k', talosconfig: 't' }, options: { rackFile } } as never);
 };
+const next = (machine: string, platform?: string) => ending(machine, platform).next;
+
+it('does not leave unsaid that a platform with storage has no disks for it', () => {
+  const platform = 'platform: { profile: minimal }';
+  expect(ending('', platform).done).toBe('handed off to Flux; no disks for volumes');
+  expect(ending(', storage: [{ serial: S2 }]', platform).done).toBe('handed off to Flux');
+  expect(ending('').done).toBe('handed off to Flux');
+});
 
 it('sends on to the pools when a platform waits for volumes and the rack file has disks for them', () => {
   const platform = 'platform: { profile: minimal, serviceAddresses: [10.0.0.200-10.0.0.210] }';

@@ -19,10 +19,14 @@ const untilMoved = ', whose source is no longer served: name a lasting one as fl
 /** How a whole install ends, and what to do next: a platform that waits for volumes goes on only with a pool for them. */
 export function handedOff({ accessFiles, options: { rackFile } }: Pick<OpenRack, 'accessFiles' | 'options'>) {
   const { file, spec } = rackFile;
-  const hasDataDisks = spec.machines.some(({ storage = [] }) => storage.length > 0);
-  const isWaiting = hasDataDisks && platformLayers(spec).some(({ id }) => id === 'storage');
+  const hasDataDisks = [...spec.machines, ...Object.values(spec.classes ?? {})].some(
+    ({ storage = [] }) => storage.length > 0,
+  );
+  const hasStorage = platformLayers(spec).some(({ id }) => id === 'storage');
+  const isWaiting = hasDataDisks && hasStorage;
+  const lacking = hasStorage && !hasDataDisks ? '; no disks for volumes' : '';
   return {
-    done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : untilMoved}`,
+    done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : untilMoved}${lacking}`,
     next: isWaiting ? `rackwright storage apply ${file}` : `kubectl --kubeconfig ${accessFiles.kubeconfig} get nodes`,
   };
 }
