@@ -22,6 +22,7 @@ export {
   type TalosVersion,
 } from './client/talos-client.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';
+export { type OwnParts, ownParts } from './config/documents/own-parts.ts';
 export { isEverConnected } from './config/documents/own-probe.ts';
 export { installerExtensions, installerImage, installerSchematic } from './config/installer-image.ts';
 export type { MachineConfigRequest } from './config/machine-config-request.ts';

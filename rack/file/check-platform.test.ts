@@ -16,6 +16,7 @@ describe('the platform of a rack file', () => {
   it.each([
     ['too few addresses for pods', { ...full, cluster: { podSubnet: '10.244.0.0/21' } }, /\/20 or wider/],
     ['addresses that Kube-OVN takes', { ...full, cluster: { serviceSubnet: '100.64.0.0/20' } }, /overlaps 100\.64/],
+    ['no machine for its pods', { cluster: { scheduleOnControlPlanes: false } }, /no machine for cert-manager/],
     ['half a mirror', { platform: { profile: 'distro', source: { charts: 'oci://a.lab/b' } } }, /from the internet/],
     ['a name to serve at', served('oci://laptop/platform'), /cannot be served/],
     ['nothing to serve', { ...here, platform: { profile: 'none' } }, /nothing to serve/],

@@ -20,7 +20,20 @@ export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
     ...(isCozystack(spec) ? cozystackProblems(spec) : sourceProblems(spec, components)),
     ...mirrorProblems(spec, components),
     ...subnetProblems(spec),
+    ...roomProblems(spec, components),
   ];
+}
+
+/** Its pods would wait for a node for ever, and `up` with them. */
+function roomProblems(
+  { cluster, machines, classes = {} }: RackSpec,
+  components: readonly Component[],
+): PlatformProblem[] {
+  const waiting = components.find(({ needs = [] }) => needs.includes('network'));
+  const hasWorker = [...machines, ...Object.values(classes)].some(({ role }) => role === 'worker');
+  if (waiting === undefined || cluster.scheduleOnControlPlanes || hasWorker) return [];
+  const message = `leaves no machine for ${waiting.id} of the platform; allowed: true, or a worker`;
+  return [{ path: ['cluster', 'scheduleOnControlPlanes'], message }];
 }
 
 /** A cluster has its subnets for life. */

@@ -2,6 +2,7 @@ import type { Place } from '../../core/fault.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { checkPatches, type RefusedPatch } from '../../talos/index.ts';
 import { maintenanceProblems } from './check-maintenance.ts';
+import { platformConflicts } from './platform-conflicts.ts';
 
 /** A piece of a Talos config as somebody wrote it, in the rack file or in a file of its own. */
 export interface PatchText {
@@ -31,7 +32,15 @@ export function judgePatches(
     const source = sources.get(place(path).path);
     return source === undefined ? place(path) : placeOf({ path: '', line }, source);
   };
-  return [...patchProblems(spec, sources), ...maintenanceProblems(spec, place, placeIn)];
+  const refused = patchProblems(spec, sources);
+  const machines = machinesToJudge(spec).map(({ machine }) => machine);
+  // With a patch that is refused there is no config to look at.
+  const conflicts = refused.length > 0 ? [] : platformConflicts(spec, machines);
+  return [
+    ...refused,
+    ...conflicts.map((message) => ({ place: place(['platform']), message })),
+    ...maintenanceProblems(spec, place, placeIn),
+  ];
 }
 
 /** Each problem once, though a hundred machines may get the patch. */

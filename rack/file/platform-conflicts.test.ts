@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import { ownParts } from '../../talos/index.ts';
+import { rackText } from '../../test/catalog/rack-text.ts';
+import { loadRackFile } from './load-rack-file.ts';
+
+const load = async (keys: object) => {
+  const source = { file: 'rack.yaml', text: rackText(keys), directory: '/rack' };
+  return (await loadRackFile(source, { readText: async () => undefined })).spec;
+};
+const patched = (version: string, inline: object, layer = 'controlplane') => ({
+  talos: { version },
+  patches: { [layer]: [{ inline }] },
+});
+const proxy = { cluster: { proxy: { disabled: false } } };
+
+describe('what Flux takes over from Talos', () => {
+  it.each(['v1.11.6', 'v1.13.9', 'v1.14.5', 'v1.15.0'])('is turned off in the first config of %s', async (version) => {
+    const partsOf = async (keys: object) => {
+      const spec = await load({ talos: { version }, ...keys });
+      return ownParts(spec, spec.machines[0]!);
+    };
+    expect(await partsOf({})).toMatchObject({ hasPodNetwork: false, hasProxy: false });
+    const byTalos = { cluster: { cni: 'flannel' }, platform: { profile: 'minimal', without: ['cilium'] } };
+    expect(await partsOf(byTalos)).toMatchObject({ hasPodNetwork: true, hasProxy: true });
+  });
+
+  it.each([
+    ['v1.13.9', { cluster: { network: { cni: { name: 'flannel' } } } }, /has Talos bring one, too/],
+    ['v1.13.9', proxy, /turns kube-proxy on/],
+    [
+      'v1.14.5',
+      { apiVersion: 'v1alpha1', kind: 'KubeFlannelCNIConfig', backendType: 'vxlan', backendPort: 4789 },
+      /bring one, too/,
+    ],
+    ['v1.14.5', { apiVersion: 'v1alpha1', kind: 'KubeProxyConfig', enabled: true }, /turns kube-proxy on/],
+  ])('is not turned on again by a patch for %s: %j', async (version, patch, says) => {
+    await expect(load(patched(version, patch))).rejects.toThrow(says);
+  });
+
+  it.each([{ values: { cilium: { kubeProxyReplacement: false } } }, { without: ['cilium'] }])(
+    'is not kube-proxy with %j',
+    async (more) => {
+      const spec = await load({ ...patched('v1.13.9', proxy), platform: { profile: 'minimal', ...more } });
+      expect(ownParts(spec, spec.machines[0]!).hasProxy).toBe(true);
+    },
+  );
+});
+
+describe("settings of containerd of the operator's own, beside KubeVirt", () => {
+  const path = '/etc/cri/conf.d/20-customization.part';
+  const needed = 'device_ownership_from_security_context = true';
+  const own = (content: string, layer: string) => ({
+    ...patched('v1.13.9', { machine: { files: [{ path, op: 'create', content }] } }, layer),
+    platform: { profile: 'full' },
+  });
+
+  it('take the place of ours', async () => {
+    const spec = await load(own(`a = 1\n${needed}`, 'all'));
+    const files = ownParts(spec, spec.machines[0]!).files.filter((one) => one.path === path);
+    expect(files).toEqual([{ path, content: `a = 1\n${needed}` }]);
+  });
+
+  it.each([
+    ['without what it needs', 'a = 1', 'all'],
+    ['as a second file, with which Talos does not boot', needed, 'controlplane'],
+  ])('are refused %s', async (_, content, layer) => {
+    await expect(load(own(content, layer))).rejects.toThrow(`under patches.all, with ${needed}`);
+  });
+});

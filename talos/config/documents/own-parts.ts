@@ -1,0 +1,39 @@
+import { isMap, isSeq } from 'yaml';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { nodeAt, textOf } from '../../document/config-document.ts';
+import { parseDocuments } from '../../document/parse-documents.ts';
+import { placeholderRequest } from '../placeholder-request.ts';
+import { renderMachineConfig } from '../render-machine-config.ts';
+
+/** What Talos itself brings that a platform may bring, too. */
+export interface OwnParts {
+  readonly hasPodNetwork: boolean;
+  readonly hasProxy: boolean;
+  readonly files: readonly { readonly path: string; readonly content: string }[];
+}
+
+/** By the config of a machine, its patches counted in. Fault `talos/patch-refused`. */
+export function ownParts(spec: RackSpec, machine: MachineSpec): OwnParts {
+  const { documents } = parseDocuments(renderMachineConfig(placeholderRequest(spec, machine)));
+  const at = (kind: string, ...path: string[]) => {
+    const root = documents.find((one) => one.kind === kind)?.root;
+    return root === undefined ? undefined : nodeAt(root, ...path);
+  };
+  const has = (kind: string) => documents.some((one) => one.kind === kind);
+  // Only control planes apply manifests, and up to 1.13 they apply what is not turned off.
+  const applies = machine.role === 'controlplane';
+  const isOld = !has('KubeNetworkConfig');
+  const files = at('', 'machine', 'files');
+  return {
+    hasPodNetwork:
+      applies && (isOld ? textOf(at('', 'cluster', 'network', 'cni', 'name')) !== 'none' : has('KubeFlannelCNIConfig')),
+    hasProxy:
+      applies &&
+      (isOld
+        ? textOf(at('', 'cluster', 'proxy', 'disabled')) !== 'true'
+        : has('KubeProxyConfig') && textOf(at('KubeProxyConfig', 'enabled')) !== 'false'),
+    files: (isSeq(files) ? files.items : []).flatMap((one) =>
+      isMap(one) ? { path: textOf(nodeAt(one, 'path')), content: textOf(nodeAt(one, 'content')) } : [],
+    ),
+  };
+}
