@@ -73,8 +73,13 @@ export interface Manifest {
   /** What kustomize is to change of it. */
   readonly changes?: {
     readonly images?: readonly { readonly name: string; readonly newTag: string }[];
-    readonly patches?: readonly { readonly target: { readonly kind: string }; readonly patch: string }[];
+    readonly patches?: (facts: PlatformFacts) => readonly ManifestPatch[];
   };
+}
+
+export interface ManifestPatch {
+  readonly target: { readonly kind: string };
+  readonly patch: string;
 }
 
 export type HelmValues = Readonly<Record<string, unknown>>;

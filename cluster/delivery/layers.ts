@@ -1,5 +1,5 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import type { Component, HelmValues, Manifest, ObjectReference } from '../catalog/component.ts';
+import type { Component, HelmValues, Manifest, ManifestPatch, ObjectReference } from '../catalog/component.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
 import type { ReadyRule } from '../catalog/ready-rule.ts';
 import { needsOf, selectComponents } from '../catalog/select-components.ts';
@@ -15,6 +15,8 @@ export interface Layer {
   readonly component: Component;
   readonly objects: readonly KubeObject[];
   readonly manifest?: Manifest;
+  /** Of that manifest. */
+  readonly patches?: readonly ManifestPatch[];
   /** Ids of the layers that are ready before. */
   readonly needs: readonly string[];
   readonly ready: readonly ReadyRule[];
@@ -39,7 +41,7 @@ export function platformLayers(spec: RackSpec): readonly Layer[] {
         ...(chart === undefined ? [] : chartObjects(component, chart, values, facts)),
         ...withPinnedImages(component.objects?.(facts) ?? [], facts.pins),
       ],
-      ...(manifest === undefined ? {} : { manifest }),
+      ...(manifest === undefined ? {} : { manifest, patches: manifest.changes?.patches?.(facts) ?? [] }),
       needs: needsOf(component, components).map(lastOf),
       ready,
       watches,

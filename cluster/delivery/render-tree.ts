@@ -41,13 +41,13 @@ export function kustomizationOf(layer: Layer, spec: RackSpec): KubeObject {
   return layerKustomization(layer, pathOf(`platform/${layer.id}`), kind);
 }
 
-function layerFiles({ id, component, objects, manifest }: Layer, spec: RackSpec): TreeFile[] {
+function layerFiles({ id, component, objects, manifest, patches = [] }: Layer, spec: RackSpec): TreeFile[] {
   const mirror = spec.platform?.source?.manifests;
   const resources = [
     ...(objects.length === 0 ? [] : ['objects.yaml']),
     ...(manifest === undefined ? [] : [mirror === undefined ? manifest.url : `${mirror}/${manifestName(component)}`]),
   ];
-  const { patches = [], images: renamed = [] } = manifest?.changes ?? {};
+  const renamed = manifest?.changes?.images ?? [];
   const images = manifest === undefined ? [] : [...renamed, ...pinnedImages(component.images, pinsOf(spec))];
   const ownPatches = manifest === undefined || component.namespace === undefined ? [] : [patchOf(component.namespace)];
   const all = [...patches, ...(component.chart === undefined ? ownPatches : [])];

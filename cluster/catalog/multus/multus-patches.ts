@@ -1,4 +1,7 @@
-const patch = (kind: string, content: object) => ({ target: { kind }, patch: JSON.stringify(content) });
+import type { ManifestPatch } from '../component.ts';
+import type { PlatformFacts } from '../platform-facts.ts';
+
+const patch = (kind: string, content: object): ManifestPatch => ({ target: { kind }, patch: JSON.stringify(content) });
 
 const settings = {
   chrootDir: '/hostroot',
@@ -8,13 +11,14 @@ const settings = {
   logToStderr: true,
   multusAutoconfigDir: '/host/etc/cni/net.d',
   multusConfigFile: 'auto',
-  // Else it takes the first that is there: on a new node that of Kube-OVN, whose pods no policy holds.
-  multusMasterCNI: '05-cilium.conflist',
   socketDir: '/host/run/multus/',
 };
 
+/** Else it takes the first file that is there: on a new node that of Kube-OVN, whose pods no policy holds. */
+const behindCilium = { multusMasterCNI: '05-cilium.conflist' };
+
 /** Every new pod gets its network through Multus: as its project ships it, none would. */
-export const patches = [
+export const patches = ({ has }: PlatformFacts): readonly ManifestPatch[] => [
   // Where Talos has the network namespaces of pods.
   patch('DaemonSet', {
     apiVersion: 'apps/v1',
@@ -34,6 +38,6 @@ export const patches = [
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: 'multus-daemon-config' },
-    data: { 'daemon-config.json': JSON.stringify(settings) },
+    data: { 'daemon-config.json': JSON.stringify({ ...settings, ...(has('cilium') && behindCilium) }) },
   }),
 ];

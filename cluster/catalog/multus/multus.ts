@@ -13,7 +13,7 @@ export const multus: Component = {
     changes: { images: [{ name: 'ghcr.io/k8snetworkplumbingwg/multus-cni', newTag: 'v4.3.0-thick' }], patches },
   },
   namespace: { name: 'kube-system' },
-  needs: ['cilium', 'network'],
+  needs: ['network'],
   images: ['ghcr.io/k8snetworkplumbingwg/multus-cni:v4.3.0-thick'],
   isKept: true,
 };

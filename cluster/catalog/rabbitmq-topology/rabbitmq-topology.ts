@@ -10,7 +10,7 @@ export const rabbitmqTopology: Component = {
     version: '1.14.2',
     changes: {
       // It is that of the other operator, which has it in its manifest, too.
-      patches: [
+      patches: () => [
         {
           target: { kind: 'Namespace' },
           patch: '$patch: delete\napiVersion: v1\nkind: Namespace\nmetadata: { name: rabbitmq-system }\n',
