@@ -3,6 +3,7 @@ import { usualPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Pins, pinsOf } from '../charts/pins.ts';
+import { type ImageMirror, mirrorsForTenants } from './image-mirrors.ts';
 
 /** The pools of one name. */
 export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
@@ -34,6 +35,8 @@ export interface PlatformFacts {
   readonly serviceAddresses: readonly string[];
   /** Where charts come from when they do not come from the internet. */
   readonly mirror: PlatformSettings['source'];
+  /** Where machines of tenants get their images. */
+  readonly imageMirrors: readonly ImageMirror[];
   readonly pins: Pins;
   /** Whether a component is in the platform, too. */
   readonly has: (component: string) => boolean;
@@ -88,6 +91,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     agentImage: spec.nodeAgent,
     serviceAddresses: platform?.serviceAddresses ?? [],
     mirror: platform?.source,
+    imageMirrors: mirrorsForTenants(spec),
     pins: pinsOf(spec),
     has: (component) => ids.has(component),
     replicas: (wished) => Math.max(1, Math.min(wished, nodes)),

@@ -1,5 +1,7 @@
+import type { ImageMirror } from '../../../catalog/image-mirrors.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
+import { mirrorFiles } from './worker-mirrors.ts';
 
 interface Workers {
   /** Of their cluster; theirs is the same. */
@@ -10,6 +12,7 @@ interface Workers {
   /** An instance type of KubeVirt. */
   readonly type: string;
   readonly disk: string;
+  readonly mirrors: readonly ImageMirror[];
 }
 
 const infrastructure = 'infrastructure.cluster.x-k8s.io/v1alpha1';
@@ -18,8 +21,17 @@ const bootstrap = 'bootstrap.cluster.x-k8s.io/v1beta1';
 export const workerImage = (version: string): string => `quay.io/capk/ubuntu-2404-container-disk:${version}`;
 
 /** Virtual machines that join a cluster, and are replaced when they are lost or their node is drained. */
-export function workerObjects({ name, namespace, version, count, type, disk }: Workers): readonly KubeObject[] {
+export function workerObjects({
+  name,
+  namespace,
+  version,
+  count,
+  type,
+  disk,
+  mirrors,
+}: Workers): readonly KubeObject[] {
   const metadata = { name, namespace };
+  const files = mirrors.length === 0 ? {} : { files: mirrorFiles(mirrors) };
   // A template cannot change: for other machines there is another one.
   const template = `${name}-{{ cat .Values.version .Values.type .Values.disk | sha256sum | trunc 6 }}`;
   return [
@@ -40,7 +52,7 @@ export function workerObjects({ name, namespace, version, count, type, disk }: W
       apiVersion: bootstrap,
       kind: 'KubeadmConfigTemplate',
       metadata,
-      spec: { template: { spec: { joinConfiguration: { nodeRegistration: {} } } } },
+      spec: { template: { spec: { joinConfiguration: { nodeRegistration: {} }, ...files } } },
     },
     {
       apiVersion: 'cluster.x-k8s.io/v1beta1',

@@ -48,7 +48,7 @@ export const kubernetes = defineService({
     return [
       dataStoreFor(dataStore, etcdOf(name), namespace),
       ...controlPlaneObjects({ name, namespace, values, dataStore }),
-      ...workerObjects({ name, namespace, version, count: values.workers, type, disk }),
+      ...workerObjects({ name, namespace, version, count: values.workers, type, disk, mirrors: facts.imageMirrors }),
       ...chartObjects(network, ciliumChart, networkValues, facts),
       openToWorld({ name, namespace, pods: controlPlanePods(name), port: '6443', protocols: ['TCP'] }),
     ];

@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { registries } from '../../../../core/rack-spec/keys/registries.ts';
+import { problemsOf } from '../../../../test/catalog/definition-problems.ts';
+import { everyTemplate } from '../../../../test/catalog/every-order.ts';
+import { rackWith } from '../../../../test/catalog/rack-with.ts';
+import { digList, digText } from '../../../kube/kube-object.ts';
+
+function filesWith(mirrors: object): Record<string, string | undefined> {
+  const spec = { ...rackWith({ profile: 'full' }), registries: registries.parse({ mirrors }) };
+  const template = everyTemplate(spec).find(({ kind }) => kind === 'KubeadmConfigTemplate')!;
+  expect(problemsOf(template)).toEqual([]);
+  const files = digList(template, 'spec', 'template', 'spec', 'files');
+  return Object.fromEntries(files.map((one) => [digText(one, 'path') ?? '', digText(one, 'content')]));
+}
+
+const pulls = 'capabilities = ["pull", "resolve"]';
+
+describe('workers of the cluster of a tenant', () => {
+  it('ask the mirrors of the rack before the registry itself', () => {
+    expect(filesWith({ 'quay.io': { endpoints: ['https://a.lab'] } })).toEqual({
+      '/etc/containerd/certs.d/quay.io/hosts.toml': `[host]\n[host."https://a.lab"]\n${pulls}\noverride_path = false\n`,
+    });
+  });
+
+  it('never ask the registry itself where the machines do not', () => {
+    const endpoints = ['https://a.lab/v2/all', 'https://b.lab/v2/all'];
+    const settings = `${pulls}\noverride_path = true\n`;
+    expect(filesWith({ '*': { endpoints, overridePath: true, fallback: false } })).toEqual({
+      '/etc/containerd/certs.d/_default/hosts.toml': `server = "${endpoints[1]}"\n${settings}[host]\n[host."${endpoints[0]}"]\n${settings}`,
+    });
+  });
+
+  it('are not sent into the network of the machines, which is closed to them', () => {
+    const closed = 'http://10.0.0.1:5000';
+    const files = filesWith({
+      'quay.io': { endpoints: [closed] },
+      'ghcr.io': { endpoints: [closed, 'http://10.9.0.1:5000'] },
+    });
+    expect(Object.values(files)).toEqual([
+      expect.stringMatching(/^\[host]\n\[host\."http:\/\/10\.9\.0\.1:5000"][^0]*$/),
+    ]);
+  });
+});
