@@ -22,11 +22,13 @@ export interface HandOffSite {
   readonly manifest: readonly KubeObject[];
   /** Names this run. */
   readonly run: string;
+  /** Whether volumes can be had. Until then what needs them is left to Flux, and not waited for. */
+  readonly hasVolumes?: boolean;
   readonly after: readonly string[];
 }
 
-/** From a cluster in which nothing runs to its platform, as far as that needs no volumes. */
-export function handOffPlan({ spec, kube, manifest, run, after }: HandOffSite): Plan {
+/** From a cluster in which nothing runs to its platform. */
+export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, after }: HandOffSite): Plan {
   const nodesReady = (step: string) => checkNodesReady({ kube, spec, after: [step] });
   if (isCozystack(spec)) return [...handOffToCozystack(spec, manifest, kube, after), nodesReady('cozystack/releases')];
   const { source } = spec.flux;
@@ -38,7 +40,7 @@ export function handOffPlan({ spec, kube, manifest, run, after }: HandOffSite): 
     ...handOffToFlux({ kube, manifest, objects, served, layerIds, after }),
     ...installPlatform({
       kube,
-      layers: layersWithoutVolumes(layers),
+      layers: hasVolumes && source !== undefined ? layers : layersWithoutVolumes(layers),
       isFollowed: source !== undefined,
       after: [source === undefined ? 'flux/controllers' : 'flux/hand-off'],
     }),

@@ -38,7 +38,7 @@ export interface InstallSite {
 }
 
 /** From machines in maintenance mode to a cluster that Flux takes over: read it from top to bottom. */
-export function installPlan(site: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run'>): Plan {
+export function installPlan(site: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run' | 'hasVolumes'>): Plan {
   const { spec, secrets, machine, vitals, etcd, etcdCluster, talosconfig, kubeconfig, kube } = site;
   const gates = [site.ownClock];
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseRackFile } from '../../rack/file/parse-rack-file.ts';
 import { handedOff } from './whole-install.ts';
 
-const ending = (machine: string, platform = '') => {
+const ending = (machine: string, platform = '', hasVolumes = false) => {
   const text = `
 apiVersion: rackwright.dev/v1alpha1
 kind: Rack
@@ -17,7 +17,11 @@ machines:
 flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://r/x', tag: latest } }
 ${platform}`;
   const rackFile = parseRackFile('lab.yaml', text);
-  return handedOff({ accessFiles: { kubeconfig: 'k', talosconfig: 't' }, options: { rackFile } } as never);
+  return handedOff({
+    accessFiles: { kubeconfig: 'k', talosconfig: 't' },
+    memory: { hasVolumes: () => hasVolumes },
+    options: { rackFile },
+  } as never);
 };
 const next = (machine: string, platform?: string) => ending(machine, platform).next;
 
@@ -33,4 +37,10 @@ it('sends on to the pools when a platform waits for volumes and the rack file ha
   expect(next(', storage: [{ serial: S2 }]', platform)).toBe('rackwright storage apply lab.yaml');
   expect(next('', platform)).toBe('kubectl --kubeconfig k get nodes');
   expect(next(', storage: [{ serial: S2 }]')).toBe('kubectl --kubeconfig k get nodes');
+});
+
+it('says how much of the platform waits for volumes, until one was seen to work', () => {
+  const wished = [', storage: [{ serial: S2 }]', 'platform: { profile: minimal, with: [loki] }'] as const;
+  expect(ending(...wished).done).toBe('handed off to Flux; 2 layers wait for volumes');
+  expect(ending(...wished, true)).toEqual({ done: 'handed off to Flux', next: 'kubectl --kubeconfig k get nodes' });
 });

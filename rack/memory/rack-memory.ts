@@ -36,6 +36,8 @@ export interface RackMemory {
   /** etcd was seen to have begun: there is a cluster that has something to lose. */
   readonly hasCluster: () => boolean;
   readonly hasKeys: () => boolean;
+  /** A volume of the usual pool was seen to work. */
+  readonly hasVolumes: () => boolean;
   readonly restore: EtcdRestore;
   readonly lastPlan: () => { readonly plan: string; readonly settings: Memory } | undefined;
   readonly approvedDisks: () => ReadonlyMap<string, ApprovedDisk>;
@@ -78,6 +80,9 @@ export interface RackMemory {
   readonly release: (machine: string, reason: string, macs: readonly string[]) => Promise<void>;
 }
 
+/** The last step of trying a volume. */
+export const volumeProvenStepId = 'volume/removed';
+
 export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append'>): RackMemory {
   const installOf = (machine: string) => decodeMachinePast(journal.pastOf(installStepId(machine)));
   const forgetInstall = async (machine: string, reason: string) => {
@@ -90,6 +95,7 @@ export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append
     upgradeOf: (machine) => decodeMachinePast(journal.pastOf(upgradeStepId(machine))),
     hasCluster: () => journal.pastOf('bootstrap-etcd').confirmed,
     hasKeys: () => journal.pastOf('secrets').confirmed,
+    hasVolumes: () => journal.pastOf(volumeProvenStepId).confirmed,
     restore: etcdRestore(journal),
     lastPlan: () => lastPlan(journal.entries),
     approvedDisks: () => approvedDisks(journal.entries),

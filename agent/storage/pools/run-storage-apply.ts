@@ -86,6 +86,7 @@ export const storageApply = ({ only, approval, answerTimeout }: StorageApplyOpti
         assumed: 'flags' as const,
         plan: () => plan,
         done: `${renderMade(fresh) || 'what the plan has shown is done'}; what waits for volumes goes on by itself`,
+        ...(rackFile.spec.platform && rackFile.spec.flux.source && { next: `rackwright up ${rackFile.file}` }),
       };
     },
   });

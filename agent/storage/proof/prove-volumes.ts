@@ -5,6 +5,7 @@ import { blocked, done, type Plan, type Step, todo, type Verdict } from '../../.
 import { forPool } from '../../../core/rack-spec/pools-of.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { volumeProvenStepId } from '../../../rack/memory/rack-memory.ts';
 import { claimOf, type ProofObject, proofIn, readerOn, writerOn } from './proof-objects.ts';
 import { whyNotBound } from './why-not-bound.ts';
 
@@ -26,8 +27,6 @@ export interface ProveVolumes {
   /** The steps that make those. */
   readonly after: readonly string[];
 }
-
-const lastStep = 'volume/removed';
 
 /** A volume is made, written on one node, and read on another one that has a pool, if there is one. Nothing of it stays. */
 export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVolumes): Plan {
@@ -63,7 +62,7 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
         }),
       apply: (_found, signal) => kube((client) => anew(client, readerOn(proof, second, volumeClass), signal)),
     }),
-    step(lastStep, 'Nothing of it is left', {
+    step(volumeProvenStepId, 'Nothing of it is left', {
       after: [idOf('volume/read')],
       check: (_past, signal) =>
         kube(async (client) => {
@@ -85,7 +84,7 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
 
 /** An earlier run has seen a volume work when all of these nodes had their pools. */
 export function areVolumesProven(journal: Pick<Journal, 'pastOf'>, pool: string, nodes: readonly string[]): boolean {
-  const { confirmed, uncertain, memory } = journal.pastOf(forPool(lastStep, pool, '/'));
+  const { confirmed, uncertain, memory } = journal.pastOf(forPool(volumeProvenStepId, pool, '/'));
   const proven = memory?.['pools']?.split(' ') ?? [];
   return confirmed && !uncertain && nodes.every((node) => proven.includes(node));
 }

@@ -75,7 +75,11 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     await expectOpen(rack, client, Object.fromEntries(held.map((id) => [id, /no volume was made for it yet$/])));
     expect(held).toContain('seaweedfs');
     expect((await released()).filter((id) => held.includes(id))).toEqual([]);
+    const again = await cluster.up(rack, client, true);
+    await again.waitsFor(/no volume was made for it yet$/);
     await cluster.giveVolume();
+    expect(await faultsOf(again)).toEqual([]);
+    expect(await released()).toContain('seaweedfs');
     await expectOpen(rack, client);
     await expectReleasedInOrder(rack, client);
     await expectOneManager(rack, client);

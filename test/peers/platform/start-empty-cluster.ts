@@ -60,8 +60,15 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
   return {
     client,
     /** The steps of `up` from here on; all runs have one journal. */
-    async up(spec: RackSpec, through: KubeClient = client) {
-      const plan = handOffPlan({ spec, kube: (use) => use(through), manifest, run: crypto.randomUUID(), after: [] });
+    async up(spec: RackSpec, through: KubeClient = client, hasVolumes = false) {
+      const plan = handOffPlan({
+        spec,
+        kube: (use) => use(through),
+        manifest,
+        run: crypto.randomUUID(),
+        hasVolumes,
+        after: [],
+      });
       const run = runSteps(plan, { pollEvery: seconds(1), files });
       opened.defer(async () => {
         await run.leave();
