@@ -5,7 +5,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { backUpEtcd, type EtcdBackup } from './back-up-etcd.ts';
 import type { BackUpFirst } from './back-up-first.ts';
 import type { AskMember } from './choose-members.ts';
-import { findBackups } from './list-backups.ts';
+import { findNewestBackup } from './list-backups.ts';
 
 /** Where the backups of a rack are when nobody names another folder. */
 export const backupsIn = (stateDirectory: string): string => join(stateDirectory, 'backups');
@@ -21,7 +21,7 @@ export function backupSite(
   const spec = { ...rackFile.spec, machines: rackFile.spec.machines.filter(({ name }) => !avoid.includes(name)) };
   return {
     clock: ports.clock,
-    newest: async () => (await findBackups({ rack: spec.name, folder }, ports))[0]?.takenAt,
+    newest: async () => (await findNewestBackup({ rack: spec.name, folder }, ports))?.takenAt,
     async take(signal) {
       const [first, ...others] = await readIdentities(identityPath, ports.files);
       if (first === undefined) throw identityMissing({ path: folder, identityPath });

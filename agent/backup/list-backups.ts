@@ -1,8 +1,9 @@
 import { basename, join } from 'node:path';
 import type { EtcdSnapshot } from '../../cluster/index.ts';
 import { Fault } from '../../core/fault.ts';
-import type { LargeFiles } from '../../core/ports.ts';
+import type { Clock, LargeFiles } from '../../core/ports.ts';
 import type { KeepRule } from '../../core/rack-spec/keys/backups.ts';
+import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { timeOfBackup } from './backup-name.ts';
 import { outlivedBackups } from './outlived-backups.ts';
 import { type BackupPorts, readBackup } from './read-backup.ts';
@@ -29,6 +30,16 @@ export async function findBackups(
   });
   return backups.toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1));
 }
+
+/** A clock that was wrong, or is wrong now, has named it after a time to come: its name says nothing of its age. */
+export const isMisdated = ({ takenAt }: StoredBackup, clock: Pick<Clock, 'now'>): boolean =>
+  (parseTimestamp(takenAt) ?? 0) > clock.now().getTime();
+
+/** The newest one that is not misdated. */
+export const findNewestBackup = async (
+  of: BackupsOf,
+  ports: { readonly largeFiles: Pick<LargeFiles, 'list'>; readonly clock: Pick<Clock, 'now'> },
+): Promise<StoredBackup | undefined> => (await findBackups(of, ports)).find((one) => !isMisdated(one, ports.clock));
 
 /** Opens each and reads it whole: what is wrong with one does not hide the others. */
 export async function checkBackups(

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { defineFault } from '../../core/fault.ts';
 import type { Clock, InScratchFolder, RunProgram } from '../../core/ports.ts';
-import { findBackups } from '../backup/list-backups.ts';
+import { findBackups, isMisdated } from '../backup/list-backups.ts';
 import { openBackup } from '../backup/open-backup.ts';
 import { type BackupPorts, readBackup } from '../backup/read-backup.ts';
 import { type LastDrill, noteDrill } from './last-drill.ts';
@@ -37,7 +37,8 @@ export async function drillRestore(
   { rack, folder, stateDirectory, identities, signal }: DrillRestore,
   ports: DrillPorts,
 ): Promise<LastDrill> {
-  const [newest] = await findBackups({ rack, folder }, ports);
+  const all = await findBackups({ rack, folder }, ports);
+  const newest = all.find((one) => !isMisdated(one, ports.clock)) ?? all[0];
   if (newest === undefined) throw noBackupYet({ rack, folder });
   const { path, takenAt } = newest;
   const { revision } = await readBackup(path, identities, ports);

@@ -5,7 +5,7 @@ import { readIdentities } from '../../rack/memory/age-identities.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { backupSite, backupsIn } from '../backup/backup-site.ts';
 import { rackBucket } from '../backup/bucket/rack-bucket.ts';
-import { findBackups } from '../backup/list-backups.ts';
+import { findNewestBackup } from '../backup/list-backups.ts';
 import { settleBackup } from '../backup/settle-backup.ts';
 import { type DrillPorts, drillRestore } from '../drill/drill-restore.ts';
 import { recallDrill } from '../drill/last-drill.ts';
@@ -38,8 +38,7 @@ export async function keepBackups(
   /** The backup that was tried, or could not be. */
   let tried: string | undefined;
   while (!isOver()) {
-    // A clock that was wrong once has named one after a time to come.
-    const newest = (await findBackups(of, rackPorts)).find(({ takenAt }) => since(takenAt) >= 0);
+    const newest = await findNewestBackup(of, rackPorts);
     if (newest !== undefined) emit({ type: 'backup.found', ...newest });
     const due = every - since(newest?.takenAt);
     try {

@@ -2,7 +2,7 @@ import type { Clock, Files, LargeFiles } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { backupsIn } from '../backup/backup-site.ts';
-import { findBackups } from '../backup/list-backups.ts';
+import { findNewestBackup } from '../backup/list-backups.ts';
 import { recallDrill } from '../drill/last-drill.ts';
 import type { BackupFacts } from './cluster-facts.ts';
 
@@ -18,9 +18,7 @@ export async function readBackupFacts(
   },
 ): Promise<BackupFacts> {
   const hoursSince = (at: string) => (ports.clock.now().getTime() - (parseTimestamp(at) ?? 0)) / hour;
-  const backups = await findBackups({ rack: spec.name, folder: backupsIn(stateDirectory) }, ports);
-  // A clock that was wrong once has named one after a time to come.
-  const newest = backups.find(({ takenAt }) => hoursSince(takenAt) >= 0);
+  const newest = await findNewestBackup({ rack: spec.name, folder: backupsIn(stateDirectory) }, ports);
   const drill = await recallDrill(stateDirectory, ports.files);
   return {
     ...(newest === undefined ? {} : { ageHours: hoursSince(newest.takenAt) }),

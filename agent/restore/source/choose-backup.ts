@@ -1,6 +1,7 @@
 import type { EtcdSnapshot } from '../../../cluster/index.ts';
 import { Fault } from '../../../core/fault.ts';
-import { findBackups, type StoredBackup } from '../../backup/list-backups.ts';
+import type { Clock } from '../../../core/ports.ts';
+import { findBackups, isMisdated, type StoredBackup } from '../../backup/list-backups.ts';
 import { type BackupPorts, readBackup } from '../../backup/read-backup.ts';
 
 /** A backup that was read whole just now. */
@@ -15,7 +16,7 @@ export interface WholeBackup extends StoredBackup {
 export async function chooseBackup(
   { members, ...of }: Parameters<typeof findBackups>[0] & { readonly members: number },
   identities: readonly string[],
-  ports: BackupPorts,
+  ports: BackupPorts & { readonly clock: Pick<Clock, 'now'> },
 ): Promise<WholeBackup | undefined> {
   const whole: WholeBackup[] = [];
   for (const backup of await findBackups(of, ports)) {
@@ -24,7 +25,8 @@ export async function chooseBackup(
       throw thrown;
     });
     if (content !== undefined) whole.push({ ...backup, content });
-    if (new Set(whole.map((one) => one.content.revision)).size > members) break;
+    const dated = whole.filter((one) => !isMisdated(one, ports.clock));
+    if (new Set(dated.map((one) => one.content.revision)).size > members) break;
   }
   return whole.toSorted((one, other) => other.content.revision - one.content.revision)[0];
 }
