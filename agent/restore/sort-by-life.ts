@@ -3,6 +3,8 @@ import { type Millis, seconds } from '../../core/values/millis.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import { emptyStepId } from '../../rack/memory/etcd-restore.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
+import { isOtherMachine } from '../replace/judge-slot.ts';
+import { slotOf } from '../replace/slot-of.ts';
 
 /** The control planes of a rack. */
 export interface Lives {
@@ -10,14 +12,14 @@ export interface Lives {
   readonly living: readonly MachineSpec[];
   /** In maintenance mode: no data to fear, and nothing to begin with. */
   readonly blank: readonly MachineSpec[];
+  /** Silent, or blank in the place of a machine that was not given up yet: that one has the old etcd on its disk. */
   readonly dead: readonly MachineSpec[];
 }
 
 /** One that an earlier run has told to give up its data is booting, and counts as dead only after `patience`. */
-export async function sortByLife(
-  { options, watch, memory, journal, ports: { clock } }: OpenRack,
-  patience: Millis,
-): Promise<Lives> {
+export async function sortByLife(rack: OpenRack, patience: Millis): Promise<Lives> {
+  const { options, watch, memory, journal } = rack;
+  const { clock } = rack.ports;
   const { rackFile, stop, pause, emit } = options;
   const find = machineFinder({ ...rackFile, ...watch });
   const look = (entry: MachineSpec) =>
@@ -41,5 +43,7 @@ export async function sortByLife(
   const those = (mode: (typeof modes)[number]) => controlPlanes.filter((_, at) => modes[at] === mode);
   const isBegun = ({ name }: MachineSpec) => name === memory.restore.begunOn();
   const living = those('configured').toSorted((one, other) => Number(isBegun(other)) - Number(isBegun(one)));
-  return { living, blank: those('maintenance'), dead: those('silent') };
+  const blank = those('maintenance');
+  const succeeded = blank.filter((one) => memory.installOf(one.name).isConfirmed && isOtherMachine(slotOf(rack, one)));
+  return { living, blank, dead: [...those('silent'), ...succeeded] };
 }

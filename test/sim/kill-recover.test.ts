@@ -166,7 +166,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
     }));
 
   it.concurrent('a majority that is lost: Flux stays held while a machine has a volume that the backup does not know', () =>
-    visitCluster(91, { controlPlanes: 5, workers: 1, spares: 0 }, async (site) => {
+    visitCluster(91, { controlPlanes: 5, workers: 1 }, async (site, putSpareInto) => {
       const fluxPods = async () => [
         ...new Set(
           (await list(site, 'apps/v1', 'Deployment'))
@@ -176,12 +176,16 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       ];
       site.rack.machine('node-1').ail('new-volume');
       for (const name of ['cp-2', 'cp-4', 'cp-5']) await site.rack.machine(name).powerOff();
+      await putSpareInto('cp-2');
       const found = await followRunbook(site, 'etcd-majority-lost', {
         types: ['demo'],
         leftWith: 'agent/volumes-differ',
       });
       expect(found).toEqual(['quorum-lost', 'restore-unfinished']);
       expect(await fluxPods()).toEqual([0]);
+      expect((await site.journal()).map(({ record }) => record)).toContainEqual(
+        expect.objectContaining({ type: 'machine.removed', machine: 'cp-2' }),
+      );
       expect((await site.run(['status'], { isPlain: true })).out).toContain('A restore of etcd is not finished');
       const goOn = ['recover', '--yes', '--override', 'volumes-compared=its data are saved'];
       const { text } = await site.file('rack.yaml');
