@@ -6,6 +6,7 @@ import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
 import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
 import { readBootEntries } from '../../talos/index.ts';
 import type { GoingDown } from '../gates/going-down-gates.ts';
+import { ensureSameMachine } from '../mend-member/ensure-same-machine.ts';
 import { wipeEtcd } from '../mend-member/wipe-etcd.ts';
 import { handOver } from '../upgrade/machine/hand-over.ts';
 
@@ -43,9 +44,10 @@ export const rebootMachine = ({ entry, find, talos, gates, isEmptying }: RebootM
         untouched: true,
       });
     },
-    apply: (_found, signal) =>
+    apply: ({ observation }, signal) =>
       talos(entry, async (client) => {
-        if (isEmptying) return wipeEtcd(client, signal);
+        if (isEmptying) return wipeEtcd(client, observation, signal);
+        await ensureSameMachine(client, observation, signal);
         await handOver(client, signal);
         await client.reboot('DEFAULT', { signal });
       }),

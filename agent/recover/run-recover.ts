@@ -1,5 +1,6 @@
 import type { ExitCode } from '../../core/fault.ts';
 import { catalog } from '../../installer/checks/catalog.ts';
+import { isForLife } from '../../rack/memory/check-settings.ts';
 import type { OpenRack, RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
@@ -35,6 +36,7 @@ function sortOverrides(typed: readonly string[]): Pick<RecoverOptions, 'override
 
 function recover(options: RecoverOptions): RackJob {
   return {
+    isFixed: isForLife,
     steps: async (rack) => [
       // No gate of an install can be overridden.
       ...nodeAddSteps(rack).map((step) => ({ ...step, gates: [] })),

@@ -16,7 +16,7 @@ export interface EmptyEtcd {
   readonly find: FindMachine;
   readonly dataOf: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdData>;
   /** Wipes the partition with the data and reboots; everything else on the machine stays. */
-  readonly wipe: (entry: MachineSpec, signal: AbortSignal) => Promise<void>;
+  readonly wipe: (entry: MachineSpec, seen: TalosObservation, signal: AbortSignal) => Promise<void>;
 }
 
 /**
@@ -43,6 +43,6 @@ export function emptyEtcd({ entry, after, gates, find, dataOf, wipe }: EmptyEtcd
       if (data !== 'some') return blocked(data.why);
       return todo('has data of the old etcd', { found: observation });
     },
-    apply: (_found, signal) => wipe(entry, signal),
+    apply: (seen, signal) => wipe(entry, seen, signal),
   });
 }

@@ -55,7 +55,7 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
           if (data !== 'none') return data;
           return (await askEtcd(client, signal)).kind === 'waiting' ? 'waits' : 'none';
         }),
-      wipe: (entry, signal) => talos(entry, (client) => wipeEtcd(client, signal)),
+      wipe: (entry, seen, signal) => talos(entry, (client) => wipeEtcd(client, seen, signal)),
     },
     restore: {
       askEtcd: (entry, signal) => talos(entry, (client) => askEtcd(client, signal)),
