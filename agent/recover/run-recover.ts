@@ -7,6 +7,8 @@ import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type NodeAddOptions, nodeAddSteps } from '../node-add/run-node-add.ts';
 import type { RebootWish } from '../reboot/run-reboot.ts';
 import { rebootPlan } from '../reboot/run-reboot.ts';
+import { removeDeadPlan } from '../remove-dead/remove-dead-plan.ts';
+import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
 import { restoreSteps } from '../restore/propose-restore.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
 import { lookAtRack } from './looking/look-at-rack.ts';
@@ -41,7 +43,10 @@ function recover(options: RecoverOptions): RackJob {
       // No gate of an install can be overridden.
       ...nodeAddSteps(rack).map((step) => ({ ...step, gates: [] })),
       ...restoreSteps(rack),
-      ...controlPlanesOf(options).flatMap((entry) => rebootPlan(rack, entry)),
+      ...controlPlanesOf(options).flatMap((entry) => [
+        ...rebootPlan(rack, entry),
+        ...removeDeadPlan(removeDeadSite(rack, entry, { isKubeThere: false })),
+      ]),
     ],
     async work(rack) {
       const outcome = await mendWorst(rack, options, await lookAtRack(rack));

@@ -81,14 +81,18 @@ describe('removeDeadPlan', () => {
   });
 
   it('refuses while another member is unwell though etcd would bear it', async () => {
-    const { check, apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3', 'cp-4', 'cp-5!'));
-    const danger = { code: 'installer/quorum-in-danger', exitCode: 3 };
-    await expect(check()).rejects.toMatchObject({
-      ...danger,
+    const { apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3', 'cp-4', 'cp-5!'));
+    await expect(apply()).rejects.toMatchObject({
+      code: 'installer/quorum-in-danger',
       message: expect.stringMatching(/cp-5 is not healthy/) as string,
     });
-    await expect(apply()).rejects.toMatchObject(danger);
     expect(left).toEqual([]);
+  });
+
+  it('does not switch off a silent machine whose vote may be needed by now', async () => {
+    const { plan, told } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3!'), 'on');
+    await expect(applyStep(plan[1]!)).rejects.toMatchObject({ code: 'installer/quorum-in-danger' });
+    expect(told).toEqual([]);
   });
 
   it('has nothing to remove of a worker, nor of a member that has gone already', async () => {

@@ -2,10 +2,10 @@ import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 import type { ClusterClaim } from '../../rack/access/cluster-claim.ts';
-import { reasonNotToForget } from '../../rack/access/etcd-cluster.ts';
 import { type BackUpFirst, backUpFirst } from '../backup/back-up-first.ts';
 import { type LeaveEtcd, leaveEtcd } from '../reset/leave-etcd.ts';
 import { deleteNode } from '../reset/leave-kubernetes.ts';
+import { etcdBearsGate, othersWellGate } from './etcd-gates.ts';
 import type { Fence } from './fence.ts';
 import { noteRemoved } from './note-removed.ts';
 import { type ProveSilent, proveSilent, stillSilentGate } from './prove-silent.ts';
@@ -30,7 +30,7 @@ export interface RemoveDeadSite {
 export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, kube, claim }: RemoveDeadSite): Plan {
   const { name } = entry;
   const silent = proveSilent({ ...silence, name });
-  const off = fence === undefined ? [] : [fence.step([silent.id])];
+  const off = fence === undefined ? [] : [{ ...fence.step([silent.id]), gates: [etcdBearsGate(name, etcd.ask)] }];
   const backedUp = backUpFirst({ ...backup, after: [silent, ...off].slice(-1).map(({ id }) => id) });
   const claimed = kube === undefined ? [] : [claim.step];
   const noted = noteRemoved(name, { ...removed, after: [backedUp, ...claimed].map(({ id }) => id) });
@@ -39,13 +39,13 @@ export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, k
     entry,
     after: [noted.id],
     own: async () => ({ kind: 'unclear', reason: `${name} does not answer` }),
-    reasonNotTo: (cluster, id) => reasonNotToForget(cluster, id),
   });
   const gates = [
     stillSilentGate({ ...silence, name }),
     ...(fence === undefined ? [] : [fence.gate]),
     ...(kube === undefined ? [] : [claim.gate]),
   ];
-  const forget = kube === undefined ? [] : [deleteNode(name, kube, [leave.id])];
-  return [silent, ...off, backedUp, ...claimed, ...[noted, leave, ...forget].map((step) => ({ ...step, gates }))];
+  const forget = kube === undefined ? [] : [{ ...deleteNode(name, kube, [leave.id]), gates }];
+  const left = { ...leave, gates: [othersWellGate(name, etcd.ask), ...gates] };
+  return [silent, ...off, backedUp, ...claimed, { ...noted, gates }, left, ...forget];
 }

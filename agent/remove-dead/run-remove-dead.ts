@@ -10,6 +10,7 @@ import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
 import type { ResetOptions } from '../reset/run-reset.ts';
 import { endingOf, isKubernetesThere } from '../reset/without-kubernetes.ts';
+import { othersWellGate } from './etcd-gates.ts';
 import { findFence } from './fence.ts';
 import { notNow } from './not-now.ts';
 import { removeDeadPlan } from './remove-dead-plan.ts';
@@ -34,7 +35,7 @@ export async function proposeRemoveDead(
   entry: MachineSpec,
   { approval }: { readonly approval: Approval },
 ): Promise<Proposal<'flags' | 'prompt'>> {
-  const { emit, stop, rackFile } = rack.options;
+  const { emit, stop, rackFile, gateOverrides } = rack.options;
   const { name } = entry;
   const isKubeThere = await isKubernetesThere(rack);
   const fence = await findFence(rack, entry);
@@ -52,6 +53,9 @@ export async function proposeRemoveDead(
       const leave = plan.find(({ id }) => id === `leave-etcd/${name}`);
       const leaving = await leave?.check({ uncertain: false, confirmed: false }, stop);
       if (leaving?.kind === 'blocked') throw notNow({ name, why: leaving.reason });
+      const othersWell = othersWellGate(name, removeDeadSite(rack, entry, { isKubeThere }).etcd.ask);
+      const answer = gateOverrides?.has(othersWell.id) ? undefined : await othersWell.check(undefined, stop);
+      if (answer?.kind === 'stop') throw answer.fault;
       return outcomeOf(await rack.execute(plan.filter(({ id }) => id === `silent/${name}`)));
     },
     ask() {

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
+import { type MortalCommand, MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
 import { withDeadWorker } from '../../test/fakes/mortal/with-dead-worker.ts';
 import { leaveCluster } from '../remove/run-remove.ts';
 import { vacateSlot } from './replace-machine.ts';
@@ -63,5 +63,33 @@ describe('a machine whose entry means its successor', () => {
     const rack = await MortalRack.start();
     rack.putSpareInto('node-1');
     expect(await rack.run(leaveCluster, 'node-1')).toBe('installer/not-silent');
+  });
+});
+
+describe('of five members of etcd', () => {
+  const overriding: MortalCommand = (open, entry, wish) => {
+    const gateOverrides = new Map([['others-well', 'their room has burned']]);
+    return vacateSlot({ ...open, options: { ...open.options, gateOverrides } }, entry, wish);
+  };
+  async function without(...dead: readonly string[]) {
+    const rack = await MortalRack.start({ controlPlanes: 5 });
+    for (const name of dead) rack.machines.off(rack.machine(name));
+    return rack;
+  }
+
+  it('two that are dead go one after another, when the operator says why', async () => {
+    const rack = await without('cp-2', 'cp-3');
+    expect(await rack.run(vacateSlot, 'cp-2')).toBe('installer/quorum-in-danger');
+    expect(rack.journal.entries.map(({ record }) => record.type)).not.toContain('machine.removed');
+    expect([await rack.run(overriding, 'cp-2'), await rack.run(vacateSlot, 'cp-3')]).toEqual(['done', 'done']);
+    expect([rack.machines.etcd.members.size, rack.machines.etcd.rashRemovals]).toEqual([3, 0]);
+  });
+
+  it('none of three goes, whatever he says', async () => {
+    const rack = await without('cp-2', 'cp-3', 'cp-4');
+    expect([await rack.run(overriding, 'cp-2'), rack.machines.etcd.members.size]).toEqual([
+      'installer/quorum-in-danger',
+      5,
+    ]);
   });
 });
