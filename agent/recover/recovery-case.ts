@@ -6,6 +6,7 @@ import type { RebootWish } from '../reboot/run-reboot.ts';
 import type { Returned } from '../returned/find-returned.ts';
 import type { ClusterFacts } from '../status/cluster-facts.ts';
 import type { BadAccess } from './looking/look-at-access.ts';
+import type { SwitchState } from './looking/look-at-switches.ts';
 import type { VipFacts } from './looking/look-at-vip.ts';
 
 /** What machines and Kubernetes say, and what is remembered. */
@@ -19,6 +20,8 @@ export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernet
   readonly returned?: readonly Returned[];
   /** By machine that is out of service: the volumes that have too few copies without it. */
   readonly shortages?: ReadonlyMap<string, readonly string[]>;
+  /** By control plane that does not vote, as far as its switch answers. */
+  readonly switches?: ReadonlyMap<string, SwitchState>;
   readonly vip?: VipFacts;
   /** By control plane: for how long its etcd has waited for its disk of late. */
   readonly slowSyncs?: ReadonlyMap<string, readonly string[]>;

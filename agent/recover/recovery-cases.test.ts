@@ -40,6 +40,27 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   ['a control plane is silent', { machines: machines({}, off) }, ['control-plane-dead cp-2']],
   ['two of three are silent', { machines: machines({ etcd: leaderless(1) }, off, off) }, ['quorum-lost']],
   [
+    'two of three are silent, and one of them is only switched off',
+    {
+      machines: machines({ etcd: leaderless(1) }, off, off),
+      switches: new Map([
+        ['cp-2', 'on'],
+        ['cp-3', 'off'],
+      ]),
+    },
+    ['control-planes-off', 'quorum-lost'],
+  ],
+  [
+    'one is switched off, and etcd does without it',
+    { machines: machines({}, off), switches: new Map([['cp-2', 'off']]) },
+    ['control-plane-dead cp-2'],
+  ],
+  [
+    'one that we have switched on is still silent',
+    { machines: machines({}, off), switches: new Map([['cp-2', 'starting']]) },
+    ['control-planes-off', 'control-plane-dead cp-2'],
+  ],
+  [
     'etcd is full',
     { machines: machines({ etcd: { ...voice(1), errors: ['memberID:1 alarm:NOSPACE '] } }) },
     ['etcd-full'],

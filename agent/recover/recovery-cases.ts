@@ -5,6 +5,7 @@ import { clockWrong } from './cases/clock-wrong.ts';
 import { configLost, halfInstalled } from './cases/config-lost.ts';
 import { controlPlaneDead } from './cases/control-plane-dead.ts';
 import { controlPlaneMissing } from './cases/control-plane-missing.ts';
+import { controlPlanesOff } from './cases/etcd/control-planes-off.ts';
 import { etcdCorrupt } from './cases/etcd/etcd-corrupt.ts';
 import { etcdCutOff } from './cases/etcd/etcd-cut-off.ts';
 import { etcdFull } from './cases/etcd/etcd-full.ts';
@@ -26,6 +27,7 @@ const recoveryCases: readonly RecoveryCase[] = [
   keysRefused('controlplane'),
   accessEnded,
   clockWrong('controlplane'),
+  controlPlanesOff,
   quorumLost,
   restoreUnfinished,
   etcdCorrupt,

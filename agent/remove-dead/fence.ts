@@ -54,8 +54,8 @@ export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fen
   );
 }
 
-/** By what was installed, or removed half-way, under its name. */
-function isStillMeant(
+/** The entry means the machine that was installed, or removed half-way, under its name. */
+export function isStillMeant(
   { memory, watch }: Pick<OpenRack, 'memory' | 'watch'>,
   { name, mac, uuid }: MachineSpec,
 ): boolean {

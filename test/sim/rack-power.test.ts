@@ -13,7 +13,7 @@ const doneOf = ({ events }: SiteRun, kind: string) =>
     event.type === 'step.done' && event.step.startsWith(`${kind}/`) ? [event.step.slice(kind.length + 1)] : [],
   );
 
-it('a whole rack is backed up, goes off with its control planes last, and comes back with them first', () =>
+it('a whole rack is backed up, goes off with its control planes last, and comes back with them first; two of them that lose their power are switched on, not given up', () =>
   visitSite(
     229,
     {
@@ -45,5 +45,13 @@ it('a whole rack is backed up, goes off with its control planes last, and comes 
       ]);
       expect(doneOf(on, 'uncordon').toSorted()).toEqual(names);
       expect(site.rack.statistics().machines.get('node-1')).toMatchObject({ networkBoots: 1 });
+
+      const memberIds = () => site.rack.statistics().etcdMembers.map(({ memberId }) => memberId);
+      const before = memberIds();
+      for (const name of ['cp-2', 'cp-3']) await site.rack.machine(name).powerOff();
+      const back = await site.run(['recover', '--yes']);
+      expectExit(back, 0);
+      expect([doneOf(back, 'votes-again').toSorted(), memberIds()]).toEqual([['cp-2', 'cp-3'], before]);
+      expect(names.filter((name) => site.rack.machine(name).isOn)).toEqual(names);
     },
   ));

@@ -30,6 +30,6 @@ export const rackSilent: RecoveryCase = {
   },
   recover: tell(
     () =>
-      'Look at power and switches, and at the address of this computer in that network. Then run the same command again. If all machines are gone for good: rackwright recover --case quorum-lost.',
+      'Look at power (rackwright rack on) and switches, and at the address of this computer in that network. Then run the same command again. If all machines are gone for good: rackwright recover --case quorum-lost.',
   ),
 };

@@ -24,6 +24,7 @@ export const controlPlaneDead: RecoveryCase = {
         `${address}: ${isSilent(talos) ? talos.silence : ''}`,
         `etcd: ${voting} of ${voters} members vote, ${majority} are needed`,
         ...(node === undefined ? [] : [`Kubernetes: ${node.problem ?? `${name} is Ready, as it was a minute ago`}`]),
+        ...(facts.switches?.get(name) === 'off' ? [`its switch says off: try rackwright power on ${name} first`] : []),
       ],
     };
   },

@@ -13,6 +13,7 @@ import { recallFacts } from '../../status/recall-facts.ts';
 import type { RecoveryFacts } from '../recovery-case.ts';
 import { lookAtAccess } from './look-at-access.ts';
 import { lookAtShortages } from './look-at-shortages.ts';
+import { lookAtSwitches } from './look-at-switches.ts';
 import { lookAtVip } from './look-at-vip.ts';
 
 /** What `status` knows, and what takes longer to ask than that may. */
@@ -29,14 +30,15 @@ export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
   );
   const slowOf = (entry: MachineSpec) =>
     cluster.talos(entry, (client) => readSlowSyncs(client, ports.clock.now().getTime(), stop)).catch(() => []);
-  const [machines, vip, slow] = await Promise.all([
+  const [machines, vip, switches, slow] = await Promise.all([
     Promise.all(answers.machines.map((machine) => findElsewhere(rack, machine))),
     lookAtVip(rack, answering),
+    lookAtSwitches(rack, answers.machines),
     Promise.all(answering.map(async (entry) => [entry.name, await slowOf(entry)] as const)),
   ]);
   const names = spec.machines.map(({ name }) => name);
   return {
-    ...{ ...answers, machines, vip },
+    ...{ ...answers, machines, vip, switches },
     memory: await recallFacts(`${stateDirectory}/journal.jsonl`, spec, ports),
     restore: memory.restore.stage(),
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),

@@ -16,7 +16,9 @@ export const quorumLost: RecoveryCase = {
       evidence: controlPlanes.map(({ name, address, talos, etcd }) => {
         const own = told(etcd);
         if (own !== undefined) return `${name}: its etcd answers, and knows no leader`;
-        return `${name}: ${isSilent(talos) ? `${address}: ${talos.silence}` : 'its Talos answers, its etcd does not'}`;
+        if (!isSilent(talos)) return `${name}: its Talos answers, its etcd does not`;
+        const isOn = (facts.switches?.get(name) ?? 'off') !== 'off';
+        return `${name}: ${address}: ${talos.silence}${isOn ? '; its switch says on, so it may be well behind a broken network' : ''}`;
       }),
     };
   },

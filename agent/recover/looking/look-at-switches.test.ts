@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { MachinePower } from '../../../pxe/index.ts';
+import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { machines, off } from '../../status/testing/well-cluster.ts';
+import { bringBackStepId, lookAtSwitches, startsWithin } from './look-at-switches.ts';
+
+async function look(rack: MortalRack, state: string) {
+  rack.power = { status: async () => state } as unknown as MachinePower;
+  let seen = {};
+  await rack.run(async (open) => {
+    seen = Object.fromEntries(await lookAtSwitches(open, machines(off, off, off)));
+    return undefined;
+  }, 'cp-1');
+  return seen;
+}
+
+it('offers neither a machine that was given up nor a successor to be switched on', async () => {
+  const rack = await MortalRack.start();
+  await rack.journal.append({ type: 'machine.removed', machine: 'cp-2', macs: [rack.machine('cp-2').mac] });
+  rack.putSpareInto('cp-3');
+  expect(await look(rack, 'off')).toEqual({ 'cp-1': 'off' });
+});
+
+it('gives one that it has switched on the time to start, and no more', async () => {
+  const rack = await MortalRack.start();
+  await rack.journal.append({ type: 'step.started', step: bringBackStepId('cp-2') });
+  expect(await look(rack, 'on')).toEqual({ 'cp-1': 'on', 'cp-2': 'starting', 'cp-3': 'on' });
+  await rack.clock.sleep(startsWithin);
+  expect(await look(rack, 'on')).toMatchObject({ 'cp-2': 'on' });
+});

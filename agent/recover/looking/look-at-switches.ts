@@ -1,0 +1,42 @@
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { parseTimestamp } from '../../../core/values/timestamp.ts';
+import type { PowerState } from '../../../pxe/index.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { isStillMeant } from '../../remove-dead/fence.ts';
+import { isRemoved } from '../../replace/slot-of.ts';
+import { type MachineFacts, told } from '../../status/cluster-facts.ts';
+
+/** `starting`: `recover` has switched it on a short while ago. */
+export type SwitchState = PowerState | 'starting';
+
+/** Large servers start for ten minutes. */
+export const startsWithin: Millis = minutes(20);
+
+export const bringBackStepId = (name: string) => `bring-back/${name}`;
+
+/** What the switches say of control planes that do not vote. Nothing of one that was given up, or whose entry means its successor. */
+export async function lookAtSwitches(
+  rack: OpenRack,
+  machines: readonly MachineFacts[],
+): Promise<ReadonlyMap<string, SwitchState>> {
+  const away = machines
+    .filter(({ role, etcd }) => role === 'controlplane' && told(etcd)?.hasLeader !== true)
+    .map(({ name }) => ensureMachine(rack.options.rackFile.spec, name))
+    .filter((entry) => !isRemoved(rack, entry.name) && isStillMeant(rack, entry));
+  const states = new Map<string, SwitchState>();
+  // A switch that is silent holds up no case; whoever wants to fence with it says so.
+  const said = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(() => undefined)));
+  for (const [at, { name }] of away.entries()) if (said[at] !== undefined) states.set(name, said[at]);
+  return states;
+}
+
+async function stateOf(rack: OpenRack, entry: MachineSpec): Promise<SwitchState | undefined> {
+  const state = await (await rack.power(entry))?.status(rack.options.stop);
+  const last = rack.journal.entries.findLast(
+    ({ record }) => record.type === 'step.started' && record.step === bringBackStepId(entry.name),
+  );
+  const isRecent = rack.ports.clock.now().getTime() - (parseTimestamp(last?.at ?? '') ?? 0) < startsWithin;
+  return state !== undefined && state !== 'off' && isRecent ? 'starting' : state;
+}
