@@ -10,6 +10,7 @@ import { rebootPlan } from '../reboot/run-reboot.ts';
 import { removeDeadPlan } from '../remove-dead/remove-dead-plan.ts';
 import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
 import { restoreSteps } from '../restore/propose-restore.ts';
+import { ensureEtcdWhole } from './ensure-etcd-whole.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
 import { lookAtRack } from './looking/look-at-rack.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
@@ -66,7 +67,10 @@ async function mendWorst(rack: OpenRack, options: RecoverOptions, facts: Recover
   const { kind, stop, emit, resumeCommand } = options;
   const [first, ...others] = findCases(facts, kind);
   if (first === undefined) {
-    if (kind === undefined) await ensureKubernetes(rack.cluster, controlPlanesOf(options), stop);
+    if (kind === undefined) {
+      ensureEtcdWhole(facts);
+      await ensureKubernetes(rack.cluster, controlPlanesOf(options), stop);
+    }
     const what = kind === undefined ? 'nothing is to be recovered' : `nothing shows the case ${kind}`;
     return { kind: 'done', what, next: 'rackwright status' };
   }
