@@ -1,6 +1,5 @@
 import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { restoreStepId } from '../../rack/memory/etcd-restore.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
@@ -12,8 +11,8 @@ import { isRemoved } from '../replace/slot-of.ts';
 import { restorePlan } from './restore-plan.ts';
 import { leaderlessGate, type RestoreWish, restoreSite } from './restore-site.ts';
 import type { Lives } from './sort-by-life.ts';
-import type { WholeBackup } from './source/choose-backup.ts';
 import { findSource } from './source/find-source.ts';
+import { whatIsLost } from './source/what-is-lost.ts';
 import { stayLeaderless } from './stay-leaderless.ts';
 
 type Survivors = Pick<RestoreWish, 'living'> & Pick<Lives, 'dead'>;
@@ -36,7 +35,7 @@ export async function proposeRestore(
       machines: [...living, ...dead],
       approval,
       losing: { names: [rackFile.spec.name], does: 'takes back to the moment of a backup' },
-      done: `etcd lives again on ${living.map(({ name }) => name).join(', ')}, as it was ${backup?.takenAt ?? ''}`,
+      done: `etcd lives again on ${living.map(({ name }) => name).join(', ')}, as it was ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
     })),
     async ensureReady() {
       emit({ type: 'plan.doubted', reason: whatIsLost(backup, ports.clock.now().getTime()) });
@@ -81,18 +80,6 @@ export function restoreSteps(rack: OpenRack): Plan {
   const [first, ...others] = rack.options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
   if (first === undefined) return [];
   return restorePlan(restoreSite(rack, { living: [first, ...others], dead: [], backup: '', identities: [] }));
-}
-
-function whatIsLost(backup: WholeBackup | undefined, now: number): string {
-  if (backup === undefined)
-    return 'There is no backup yet. A run that is no dry run begins with a snapshot of whoever still answers.';
-  const { takenAt, path, content } = backup;
-  const count = Math.max(0, Math.round((now - (parseTimestamp(takenAt) ?? now)) / 60_000));
-  const lost =
-    count < 2
-      ? 'Lost is what the member that gave it had not heard from the others: the last moments before they fell silent'
-      : `Lost is all that the cluster was told in the last ${count} minutes: objects, and where LINSTOR has put its volumes`;
-  return `The backup that knows most is of ${takenAt}, revision ${content.revision} (${path}). ${lost}.`;
 }
 
 function firstBringBack(dead: RestoreWish['dead']): string {

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { ReadableFile } from '../../core/ports.ts';
 import { type BoltFile, openBolt } from './bolt-file.ts';
 import type { BoltEntry } from './bolt-page.ts';
+import { readLeaseRenewal } from './lease-renewal.ts';
 import { walkBuckets } from './walk-buckets.ts';
 
 /** What a snapshot of etcd holds. */
@@ -14,6 +15,8 @@ export interface EtcdSnapshot {
   readonly keys: number;
   /** Keys that are there at that revision: TOTAL KEYS of `etcdutl snapshot status` from v3.6 on. */
   readonly totalKeys: number;
+  /** The last renewal of a Lease in it, ISO 8601: so far its member had heard of the cluster, whenever it was taken. */
+  readonly knowsUntil?: string;
   readonly members: readonly SnapshotMember[];
   readonly sizeBytes: number;
 }
@@ -50,6 +53,7 @@ export async function readEtcdSnapshot(file: ReadableFile, name: string): Promis
 
 async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeBytes'>> {
   let [revision, keys] = [0, 0];
+  let knowsUntil: string | undefined;
   const present = new Set<string>();
   const members: SnapshotMember[] = [];
   const seen = new Set<string>();
@@ -57,7 +61,11 @@ async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeByte
     seen.add(bucket);
     if (bucket === 'key') {
       keys += entries.length;
-      for (const entry of entries) present[isDeletion(entry) ? 'delete' : 'add'](readKeyName(entry, bolt));
+      for (const entry of entries) {
+        const name = readKeyName(entry, bolt);
+        present[isDeletion(entry) ? 'delete' : 'add'](name);
+        if (name.startsWith('/registry/leases/')) knowsUntil = readLeaseRenewal(entry.value) ?? knowsUntil;
+      }
       // The key is the revision, so that the last one is the newest (etcd, server/storage/mvcc/revision.go).
       const newest = entries.at(-1)?.key;
       if (newest !== undefined && newest.length >= 8) revision = Number(newest.readBigUInt64BE(0));
@@ -67,7 +75,7 @@ async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeByte
   const rootAt = bolt.rootPage * bolt.pageBytes;
   for (const bucket of ['key', 'members'])
     if (!seen.has(bucket)) throw bolt.damaged(rootAt, `there is no bucket ${bucket}, which etcd always has`);
-  return { revision, keys, totalKeys: present.size, members };
+  return { revision, keys, totalKeys: present.size, members, ...(knowsUntil !== undefined && { knowsUntil }) };
 }
 
 /** A `t` behind the 17 bytes of the revision (etcd, server/storage/mvcc/revision.go). */

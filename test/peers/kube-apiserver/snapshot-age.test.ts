@@ -1,0 +1,44 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { connectKube, readEtcdSnapshot } from '../../../cluster/index.ts';
+import { digText } from '../../../cluster/kube/kube-object.ts';
+import { startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
+import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
+import { buildControlPlane, startControlPlane } from './start-control-plane.ts';
+
+const program = await buildControlPlane();
+
+it('a snapshot tells until when it knows the cluster, by the lease that a real API server has stored', {
+  timeout: 300_000,
+}, async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'rackwright-age-'));
+  const members = await startEtcd(['cp-1'], { address: '127.104.2.1', directory, command: [program, 'etcd-member'] });
+  onTestFinished(() => stopEtcd(members).then(() => rm(directory, { recursive: true, force: true })));
+  const credentials = await createKubeCredentials();
+  const server = await startControlPlane(
+    program,
+    credentials,
+    members.map(({ endpoint }) => endpoint),
+  );
+  const client = connectKube(await credentials.kubeconfig(server.port));
+  onTestFinished(() => client.close().then(() => server.stop()));
+  const renewed = await vi.waitFor(
+    async () => {
+      const [lease] = await client.list('coordination.k8s.io/v1', 'Lease');
+      expect(lease).toBeDefined();
+      return Date.parse(digText(lease, 'spec', 'renewTime') ?? '');
+    },
+    { timeout: 240_000, interval: 500 },
+  );
+
+  const path = join(directory, 'snapshot.db');
+  await members[0]!.etcdctl('snapshot', 'save', path);
+  const file = (await nodeFiles.open(path))!;
+  const { knowsUntil = '' } = await readEtcdSnapshot(file, path);
+  await file.close();
+  expect(Date.parse(knowsUntil)).toBeGreaterThan(renewed - 1000);
+  expect(Date.parse(knowsUntil)).toBeLessThanOrEqual(Date.now());
+});
