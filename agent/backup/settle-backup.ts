@@ -1,5 +1,6 @@
 import type { Files, LargeFiles } from '../../core/ports.ts';
 import type { KeepRule } from '../../core/rack-spec/keys/backups.ts';
+import { rememberingFailure } from '../drill/last-failure.ts';
 import type { EtcdBackup } from './back-up-etcd.ts';
 import { copyToBucket, pruneCopies } from './bucket/copy-to-bucket.ts';
 import type { Bucket } from './bucket/open-bucket.ts';
@@ -11,8 +12,10 @@ export interface SettleBackup {
   readonly backup: Pick<EtcdBackup, 'path' | 'from'>;
   readonly folder: string;
   readonly keep: KeepRule;
-  /** Gets a copy, and has a rule of its own. */
-  readonly bucket?: { readonly bucket: Bucket; readonly keep: KeepRule } | undefined;
+  /** Gets a copy, where there is one; a failure is kept in `stateDirectory`. */
+  readonly openBucket: () => Promise<Bucket | undefined>;
+  readonly keepCopies: KeepRule;
+  readonly stateDirectory: string;
   readonly signal: AbortSignal;
   readonly tell: (what: 'copied' | 'removed', path: string) => void;
 }
@@ -22,14 +25,16 @@ export interface SettleBackup {
  * alone gives the same snapshot again and again: that pushes out none of a whole cluster.
  */
 export async function settleBackup(
-  { rack, backup, folder, keep, bucket: second, signal, tell }: SettleBackup,
-  ports: { readonly files: Pick<Files, 'open'>; readonly largeFiles: LargeFiles },
+  { rack, backup, folder, keep, openBucket, keepCopies, stateDirectory, signal, tell }: SettleBackup,
+  ports: { readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'>; readonly largeFiles: LargeFiles },
 ): Promise<void> {
   const { path, from } = backup;
   const told = (removed: readonly string[]) => removed.forEach((one) => tell('removed', one));
   if (from.isHealthy) told(await pruneBackups({ rack, folder }, keep, path, ports));
-  if (second === undefined) return;
-  const { bucket, keep: keepCopies } = second;
-  tell('copied', await copyToBucket(path, bucket, signal, ports));
-  if (from.isHealthy) told(await pruneCopies({ rack, bucket }, keepCopies, path, signal));
+  await rememberingFailure('copy', { stateDirectory, signal }, ports.files, async () => {
+    const bucket = await openBucket();
+    if (bucket === undefined) return;
+    tell('copied', await copyToBucket(path, bucket, signal, ports));
+    if (from.isHealthy) told(await pruneCopies({ rack, bucket }, keepCopies, path, signal));
+  });
 }

@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { defineFault } from '../../core/fault.ts';
 import type { Clock, InScratchFolder, RunProgram } from '../../core/ports.ts';
-import { findBackups, isMisdated } from '../backup/list-backups.ts';
+import { findBackups, isMisdated, type StoredBackup } from '../backup/list-backups.ts';
 import { openBackup } from '../backup/open-backup.ts';
 import { type BackupPorts, readBackup } from '../backup/read-backup.ts';
 import { type LastDrill, noteDrill } from './last-drill.ts';
+import { rememberingFailure } from './last-failure.ts';
 import { restoreFailed, restoreWithEtcd } from './restore-with-etcd.ts';
 
 const noBackupYet = defineFault<{ rack: string; folder: string }>('agent/no-backup-yet', {
@@ -33,14 +34,19 @@ export interface DrillPorts extends BackupPorts {
  * Proves that the newest backup restores, by an etcd of this computer that begins with it; where there is none, as far as reading it whole does. Which it was is kept, for
  * `status`. The cluster is not asked. Faults: `agent/no-backup-yet`, `agent/restore-drill-failed`, and those of a backup that cannot be read.
  */
-export async function drillRestore(
-  { rack, folder, stateDirectory, identities, signal }: DrillRestore,
-  ports: DrillPorts,
-): Promise<LastDrill> {
+export async function drillRestore(drill: DrillRestore, ports: DrillPorts): Promise<LastDrill> {
+  const { rack, folder } = drill;
   const all = await findBackups({ rack, folder }, ports);
   const newest = all.find((one) => !isMisdated(one, ports.clock)) ?? all[0];
   if (newest === undefined) throw noBackupYet({ rack, folder });
-  const { path, takenAt } = newest;
+  return rememberingFailure('drill', drill, ports.files, () => tryBackup(newest, drill, ports));
+}
+
+async function tryBackup(
+  { path, takenAt }: StoredBackup,
+  { stateDirectory, identities, signal }: DrillRestore,
+  ports: DrillPorts,
+): Promise<LastDrill> {
   const { revision } = await readBackup(path, identities, ports);
   const restored = await ports.inScratchFolder(async (scratch) => {
     const file = join(scratch, 'snapshot.db');

@@ -78,12 +78,11 @@ async function backUpOnce(rack: OpenRack, signal: AbortSignal): Promise<void> {
   const { emit, stateDirectory, rackFile } = options;
   const { spec } = rackFile;
   const backup = await backupSite(rack).take(signal);
-  const bucket = await rackBucket({ ...options, spec }, ports);
   const keep = spec.backups?.keep ?? {};
   await settleBackup(
     {
       ...{ rack: spec.name, backup, folder: backupsIn(stateDirectory), keep, signal },
-      bucket: bucket && { bucket, keep },
+      ...{ openBucket: () => rackBucket({ ...options, spec }, ports), keepCopies: keep, stateDirectory },
       tell: (what, path) => emit({ type: 'file.written', path, what: told[what] }),
     },
     ports,

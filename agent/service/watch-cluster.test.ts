@@ -3,6 +3,9 @@ import type { Event } from '../../core/event.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
+import { judgeCluster } from '../status/judge-cluster.ts';
+import { nextCommands } from '../status/next-commands.ts';
+import { well } from '../status/testing/well-cluster.ts';
 import { tellWebhook } from './tell-webhook.ts';
 import { watchCluster } from './watch-cluster.ts';
 
@@ -47,4 +50,18 @@ it('tells the webhook again until it has understood, and then no more, also afte
   const second = await watch([[silent], [silent], [], [], []], [], first.files);
   expect(second.events).toEqual([false, true]);
   expect(second.told.map(({ text }) => text)).toEqual(['rack-7: over: cp-2 is silent.']);
+});
+
+it('warns of a certificate 60, 30 and 7 days before its end, and on no other day', async () => {
+  const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: '', talosconfig: '' });
+  const looks = Array.from({ length: 70 }, (_, at) => 70 - at).flatMap((daysLeft) => {
+    const lines = judgeCluster({ ...well, certificates: [{ name: 'CA', daysLeft, verdict: 'good' }] }, next);
+    return [lines, lines];
+  });
+  const { told } = await watch(looks, []);
+  expect(told.map(({ text }) => /^rack-7: (\w+): .* (\d+) days/.exec(text)?.slice(1).join(' '))).toEqual([
+    'notice 60',
+    'warning 30',
+    'critical 7',
+  ]);
 });

@@ -26,7 +26,7 @@ export async function watchCluster({ look, tell, emit, clock, signal }: WatchClu
   let doubt: string | undefined;
   const isOver = () => signal.aborted;
   while (!isOver()) {
-    const now = (await look().catch(unknownStatus)).filter(isTrouble);
+    const now = (await look().catch(unknownStatus)).filter(isNews);
     if (isOver()) return;
     if (before !== undefined) {
       const troubles = steadyTroubles(shown, before, now);
@@ -45,6 +45,9 @@ export async function watchCluster({ look, tell, emit, clock, signal }: WatchClu
     await clock.sleep(lookEvery, signal);
   }
 }
+
+/** A certificate with two months left fails no `status`, and its first warning is due all the same. */
+const isNews = (line: StatusLine) => isTrouble(line) || line.kind === 'certificate-ends';
 
 /** Nothing is known, which is not well. */
 const unknownStatus = (thrown: unknown): readonly StatusLine[] => [

@@ -3,8 +3,20 @@ import type { TroubleKind } from './trouble-kind.ts';
 /** A drill says something of the backups of today for so long. */
 const drillHoldsDays = 30;
 
+const failed = (chore: 'drill' | 'copy', what: string, command: string): TroubleKind => ({
+  kind: `backup-${chore}-failed`,
+  part: 'backups',
+  severity: 'warning',
+  find({ backups }, { rackwright }) {
+    const why = backups?.failures?.[chore];
+    return why === undefined ? [] : [{ says: `${what} has failed: ${why}.`, next: rackwright(command) }];
+  },
+});
+
 /** What can be wrong with the backups of etcd on this computer. */
 export const backupTroubles: readonly TroubleKind[] = [
+  failed('drill', 'The last drill of a restore', 'drill etcd-restore'),
+  failed('copy', 'The last copy of a backup into the bucket', 'backup etcd'),
   {
     kind: 'backup-late',
     part: 'backups',

@@ -31,6 +31,8 @@ export interface BackupFacts {
   readonly ageHours?: number;
   /** How often the rack file wants one; absent when it does not speak of backups. */
   readonly everyHours?: number;
+  /** Why the last drill, and the last copy into the bucket, have failed. */
+  readonly failures?: { readonly drill?: string | undefined; readonly copy?: string | undefined };
   /** The last one that was proven to restore: by an etcd, or else only read whole. */
   readonly drill?: { readonly date: string; readonly ageDays: number; readonly by?: string | undefined };
 }

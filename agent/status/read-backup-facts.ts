@@ -4,6 +4,7 @@ import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { backupsIn } from '../backup/backup-site.ts';
 import { findNewestBackup } from '../backup/list-backups.ts';
 import { recallDrill } from '../drill/last-drill.ts';
+import { recallFailure } from '../drill/last-failure.ts';
 import type { BackupFacts } from './cluster-facts.ts';
 
 const hour = 60 * 60 * 1000;
@@ -21,6 +22,10 @@ export async function readBackupFacts(
   const newest = await findNewestBackup({ rack: spec.name, folder: backupsIn(stateDirectory) }, ports);
   const drill = await recallDrill(stateDirectory, ports.files);
   return {
+    failures: {
+      drill: await recallFailure('drill', stateDirectory, ports.files),
+      copy: await recallFailure('copy', stateDirectory, ports.files),
+    },
     ...(newest === undefined ? {} : { ageHours: hoursSince(newest.takenAt) }),
     ...(spec.backups === undefined ? {} : { everyHours: spec.backups.everyHours }),
     ...(drill === undefined

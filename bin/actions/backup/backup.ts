@@ -39,13 +39,13 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
       const backup = await backUpEtcd({ spec, ask, identities, folder, signal: leaving.signal }, world);
       printLines(world, [backup.path]);
       say(world, describe(backup));
-      const bucket = await rackBucket({ ...place, spec }, world);
       const fromFile = spec.backups?.keep ?? {};
       await settleBackup(
         {
           ...{ rack: spec.name, backup, folder, signal: leaving.signal },
           keep: keepOf(flags) ?? (flags.to === undefined ? fromFile : {}),
-          bucket: bucket && { bucket, keep: fromFile },
+          openBucket: () => rackBucket({ ...place, spec }, world),
+          ...{ keepCopies: fromFile, stateDirectory: place.stateDirectory },
           tell: (what, path) => say(world, what === 'copied' ? `copied to ${path}` : `removed ${path}`),
         },
         world,
