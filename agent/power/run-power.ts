@@ -14,6 +14,7 @@ import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
 import type { Allowances } from '../gates/allowances.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
+import { removedMeantBy } from '../returned/removed-meant-by.ts';
 import { mayHaveVolumes, volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { type Member, memberGates, membersAmong } from './members.ts';
 
@@ -57,7 +58,7 @@ async function propose(
   );
   // Nobody answers for what runs on them, so nobody can say what its end would break.
   const silent = members.filter(({ observation }) => observation === undefined || !isKubeThere);
-  const removed = wish === 'off' ? [] : entries.flatMap(({ mac }) => rack.memory.findRemoved([mac ?? '']) ?? []);
+  const removed = wish === 'off' ? [] : entries.flatMap((entry) => removedMeantBy(rack, entry) ?? []);
   return {
     view,
     async ask() {

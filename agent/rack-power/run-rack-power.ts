@@ -9,7 +9,9 @@ import { viewPlan } from '../../rack/run/view-plan.ts';
 import { backUpFirst } from '../backup/back-up-first.ts';
 import { backupSite } from '../backup/backup-site.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
+import { removedMeantBy } from '../returned/removed-meant-by.ts';
 import { mayHaveVolumes } from '../storage/volumes-after-return.ts';
+import { isQuiet } from './is-quiet.ts';
 import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
 import { volumesWhole } from './volumes-whole.ts';
 
@@ -29,10 +31,10 @@ export const runRackPower = (options: RackPowerOptions, ports: RackPorts): Promi
   );
 
 async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Promise<Proposal<unknown>> {
-  const { options, cluster, ports, memory, claim, watch } = rack;
+  const { options, cluster, ports, claim, watch } = rack;
   const { spec } = options.rackFile;
   // What was removed must not come back, and is no part of the rack.
-  const machines = spec.machines.filter(({ mac }) => memory.findRemoved(mac === undefined ? [] : [mac]) === undefined);
+  const machines = spec.machines.filter((entry) => removedMeantBy(rack, entry) === undefined);
   const switched: SwitchedMachine[] = [];
   for (const entry of machines) switched.push({ entry, power: ensureSwitched(entry, await rack.power(entry)) });
   const isKubeThere = wish === 'off' && (await isKubernetesThere(rack));
@@ -44,11 +46,10 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
       (one, other) => Number(one.entry.name === leader) - Number(other.entry.name === leader),
     ),
   };
-  // An earlier run has come so far, and nobody is left who could tell of volumes.
-  const isQuiet = plan.workers.length > 0 && (await areOff(plan.workers, options.stop));
+  const isPrepared = isKubeThere && (await isQuiet(plan, options.stop));
   const planNow = () => {
     if (wish === 'on') return rackOnPlan(plan, mayHaveVolumes(spec));
-    if (!isKubeThere || isQuiet) return rackOffPlan(plan, undefined);
+    if (!isKubeThere || isPrepared) return rackOffPlan(plan, undefined);
     return rackOffPlan(plan, [backUpFirst({ ...backupSite(rack), after: [] }), claim.step]);
   };
   const view = await viewPlan(
@@ -70,11 +71,6 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
     ...(wish === 'off' ? { next: 'rackwright rack on' } : {}),
   };
 }
-
-const areOff = async (machines: readonly SwitchedMachine[], signal: AbortSignal): Promise<boolean> => {
-  const states = await Promise.all(machines.map(({ power }) => power.status(signal).catch(() => 'unknown')));
-  return states.every((state) => state === 'off');
-};
 
 /** Who leads etcd goes last, so that it has to choose another leader as seldom as can be. */
 async function leaderAmong(
