@@ -1,6 +1,6 @@
 import { type Millis, millis } from '../../core/values/millis.ts';
 import { renderPlan } from '../answers/render-plan.ts';
-import type { KeyPress } from '../pages/key-press.ts';
+import type { KeyPress } from '../pages/keys/key-press.ts';
 import type { RunBrowser } from '../pages/run-browser.ts';
 import { foldView } from '../run/fold-view.ts';
 import { emptyView } from '../run/run-view.ts';

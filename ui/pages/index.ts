@@ -2,8 +2,8 @@
 
 export { foldView } from '../run/fold-view.ts';
 export { type Browser, openBrowser } from './browser.ts';
-export type { Deed, KeyPress } from './key-press.ts';
+export type { Deed, KeyPress } from './keys/key-press.ts';
+export { pressKey } from './keys/press-key.ts';
 export { openTerminal, type PagesTerminal } from './open-terminal.ts';
 export type { PageName } from './page.ts';
-export { pressKey } from './press-key.ts';
 export { type Listed, noFacts, type RackFacts, type Reading } from './rack-facts.ts';

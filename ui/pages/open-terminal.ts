@@ -6,9 +6,9 @@ import { letGo } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
 import { TerminalOutput } from '../screen/terminal-output.ts';
 import type { Browser } from './browser.ts';
-import type { KeyPress } from './key-press.ts';
+import { renderPage, rowsOnPage } from './frame/render-page.ts';
+import type { KeyPress } from './keys/key-press.ts';
 import type { RackFacts } from './rack-facts.ts';
-import { renderPage, rowsOnPage } from './render-page.ts';
 
 /** The terminal while pages are on it. */
 export interface PagesTerminal {

@@ -4,10 +4,10 @@ import type { Row } from '../screen/screen-row.ts';
 import type { ScreenSize } from '../screen/terminal-output.ts';
 import type { Look } from '../text/look.ts';
 import { openBrowser } from './browser.ts';
-import type { KeyPress } from './key-press.ts';
-import { pressKey } from './press-key.ts';
+import { renderPage, rowsOnPage } from './frame/render-page.ts';
+import type { KeyPress } from './keys/key-press.ts';
+import { pressKey } from './keys/press-key.ts';
 import { noFacts, type RackFacts } from './rack-facts.ts';
-import { renderPage, rowsOnPage } from './render-page.ts';
 
 const elsewhere = {
   problem: 'While it works, this run asks for nothing else: rackwright in another terminal shows it.',

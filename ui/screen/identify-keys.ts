@@ -1,5 +1,5 @@
 import type { Key } from 'ink';
-import type { KeyName, KeyPress } from '../pages/key-press.ts';
+import type { KeyName, KeyPress } from '../pages/keys/key-press.ts';
 
 const names = {
   upArrow: 'up',

@@ -1,6 +1,6 @@
 import { type Instance, type RenderOptions, render } from 'ink';
 import type { InputStream } from '../faces/ask-line.ts';
-import type { KeyPress } from '../pages/key-press.ts';
+import type { KeyPress } from '../pages/keys/key-press.ts';
 import { type FinishedLine, Screen } from './screen.tsx';
 import type { Row } from './screen-row.ts';
 import type { TerminalOutput } from './terminal-output.ts';

@@ -1,5 +1,5 @@
 import { Box, Static, Text, useInput } from 'ink';
-import type { KeyPress } from '../pages/key-press.ts';
+import type { KeyPress } from '../pages/keys/key-press.ts';
 import type { Tone } from '../run/machine-state.ts';
 import { identifyKeys } from './identify-keys.ts';
 import { RowLines, styleOf } from './row-lines.tsx';

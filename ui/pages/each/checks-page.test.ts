@@ -4,7 +4,7 @@ import type { GateResult } from '../../../core/plan/survey-gates.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
 import { openBrowser } from '../browser.ts';
-import { pressKey } from '../press-key.ts';
+import { pressKey } from '../keys/press-key.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts } from '../sample-facts.fixture.ts';
 import { contentAt, textOf } from '../visible-rows.ts';

@@ -1,4 +1,4 @@
-import { actions, isOffered } from '../actions.ts';
+import { actions, isOffered } from '../keys/actions.ts';
 import type { Page, PageRow } from '../page.ts';
 
 const everywhere: readonly (readonly [key: string, does: string])[] = [

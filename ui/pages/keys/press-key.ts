@@ -1,13 +1,13 @@
-import type { Millis } from '../../core/values/millis.ts';
-import type { Look } from '../text/look.ts';
-import { allPages } from './all-pages.ts';
-import { type Browser, goTo, type Place, type Proposal } from './browser.ts';
+import type { Millis } from '../../../core/values/millis.ts';
+import type { Look } from '../../text/look.ts';
+import { allPages } from '../all-pages.ts';
+import { type Browser, goTo, type Place, type Proposal } from '../browser.ts';
+import type { PageRow } from '../page.ts';
+import type { RackFacts } from '../rack-facts.ts';
+import { contentAt, cursorIn } from '../visible-rows.ts';
 import { chooseAction, proposeNext } from './choose-action.ts';
 import type { KeyName, KeyPress, Pressed } from './key-press.ts';
-import type { PageRow } from './page.ts';
-import type { RackFacts } from './rack-facts.ts';
 import { typeKey } from './type-line.ts';
-import { contentAt, cursorIn } from './visible-rows.ts';
 
 /** What keys are pressed on: what is shown, and how much of it fits. */
 export interface Shown {

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { PlanView } from '../../core/plan/plan-view.ts';
-import { millis, minutes } from '../../core/values/millis.ts';
-import { foldView } from '../run/fold-view.ts';
-import { emptyView, type RunView } from '../run/run-view.ts';
-import { macOf, stamp } from '../testing/sample-run.ts';
-import { openBrowser } from './browser.ts';
-import type { PageName } from './page.ts';
-import type { RackFacts } from './rack-facts.ts';
+import type { PlanView } from '../../../core/plan/plan-view.ts';
+import { millis, minutes } from '../../../core/values/millis.ts';
+import { foldView } from '../../run/fold-view.ts';
+import { emptyView, type RunView } from '../../run/run-view.ts';
+import { macOf, stamp } from '../../testing/sample-run.ts';
+import { openBrowser } from '../browser.ts';
+import type { PageName } from '../page.ts';
+import type { RackFacts } from '../rack-facts.ts';
+import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { renderPage } from './render-page.ts';
-import { sampleFacts, sampleMachine } from './sample-facts.fixture.ts';
 
 const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', 'node-2'];
 const role = (name: string) => (name.startsWith('cp') ? 'controlplane' : 'worker');
@@ -116,7 +116,7 @@ it.each(sizes.flatMap((size) => pages.map((page) => ({ page, ...size }))))(
       )
       .join('\n');
     const name = `${size.columns}x${size.rows}/${page}`;
-    await expect(`${picture}\n`).toMatchFileSnapshot(`../../docs/screens/${name}.txt`);
+    await expect(`${picture}\n`).toMatchFileSnapshot(`../../../docs/screens/${name}.txt`);
   },
 );
 

@@ -1,7 +1,7 @@
-import { allPages } from './all-pages.ts';
-import { type Browser, goTo } from './browser.ts';
+import { allPages } from '../all-pages.ts';
+import { type Browser, goTo } from '../browser.ts';
+import type { RackFacts } from '../rack-facts.ts';
 import type { KeyPress, Pressed } from './key-press.ts';
-import type { RackFacts } from './rack-facts.ts';
 import { splitWords } from './split-words.ts';
 
 /** A key while a line is typed: what is looked for works letter by letter, a command when it is entered. */

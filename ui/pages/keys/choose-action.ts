@@ -1,7 +1,7 @@
+import type { Browser } from '../browser.ts';
+import type { PageRow } from '../page.ts';
+import type { RackFacts } from '../rack-facts.ts';
 import { type Action, actions, isOffered } from './actions.ts';
-import type { Browser } from './browser.ts';
-import type { PageRow } from './page.ts';
-import type { RackFacts } from './rack-facts.ts';
 import { splitWords } from './split-words.ts';
 
 /** The command line of the action under this key, for the machine that the cursor stands on or for those that are marked. */

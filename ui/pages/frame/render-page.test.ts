@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { millis } from '../../core/values/millis.ts';
-import type { Row } from '../screen/screen-row.ts';
-import { viewAfter } from '../testing/sample-run.ts';
-import { lengthOf } from '../text/fit-text.ts';
-import { allPages } from './all-pages.ts';
-import { openBrowser } from './browser.ts';
-import type { PageName } from './page.ts';
-import type { RackFacts } from './rack-facts.ts';
+import { millis } from '../../../core/values/millis.ts';
+import type { Row } from '../../screen/screen-row.ts';
+import { viewAfter } from '../../testing/sample-run.ts';
+import { lengthOf } from '../../text/fit-text.ts';
+import { allPages } from '../all-pages.ts';
+import { openBrowser } from '../browser.ts';
+import type { PageName } from '../page.ts';
+import type { RackFacts } from '../rack-facts.ts';
+import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { renderPage } from './render-page.ts';
-import { sampleFacts, sampleMachine } from './sample-facts.fixture.ts';
 
 const look = { isUtf8: true, hasColour: true };
 const textOf = (row: Row) => row.map(({ text }) => text).join('');

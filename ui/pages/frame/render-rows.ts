@@ -1,11 +1,11 @@
-import type { Tone } from '../run/machine-state.ts';
-import type { Row, Segment } from '../screen/screen-row.ts';
-import type { ScreenSize } from '../screen/terminal-output.ts';
-import { fitText, lengthOf, wrapText } from '../text/fit-text.ts';
-import type { Look } from '../text/look.ts';
-import type { Browser } from './browser.ts';
-import type { Cell, PageContent, PageRow } from './page.ts';
-import { cursorIn, textOf } from './visible-rows.ts';
+import type { Tone } from '../../run/machine-state.ts';
+import type { Row, Segment } from '../../screen/screen-row.ts';
+import type { ScreenSize } from '../../screen/terminal-output.ts';
+import { fitText, lengthOf, wrapText } from '../../text/fit-text.ts';
+import type { Look } from '../../text/look.ts';
+import type { Browser } from '../browser.ts';
+import type { Cell, PageContent, PageRow } from '../page.ts';
+import { cursorIn, textOf } from '../visible-rows.ts';
 
 /** What is shorter is no sentence: it is not cut, and where it has no room a wider terminal shows it. */
 const shortest = 20;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { millis } from '../../core/values/millis.ts';
+import { millis } from '../../../core/values/millis.ts';
+import { type Browser, openBrowser } from '../browser.ts';
+import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { actions } from './actions.ts';
-import { type Browser, openBrowser } from './browser.ts';
 import type { Deed, KeyName, KeyPress } from './key-press.ts';
 import { pressKey } from './press-key.ts';
-import { sampleFacts, sampleMachine } from './sample-facts.fixture.ts';
 
 const shown = { now: millis(0), look: { isUtf8: true, hasColour: false }, rowsOnPage: 10 };
 const names: ReadonlySet<string> = new Set<KeyName>(['up', 'down', 'enter', 'escape', 'backspace', 'end', 'interrupt']);

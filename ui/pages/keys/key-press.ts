@@ -1,4 +1,4 @@
-import type { Browser } from './browser.ts';
+import type { Browser } from '../browser.ts';
 
 /** A key as it was pressed: a name, or the text that it gives. */
 export type KeyName =

@@ -1,17 +1,17 @@
-import { type Millis, millis, minutes, renderDuration } from '../../core/values/millis.ts';
-import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { remainingTime } from '../run/remaining-time.ts';
-import type { RunView } from '../run/run-view.ts';
-import { verbOf } from '../run/verb-of.ts';
-import { cutRow, type Row, type Segment } from '../screen/screen-row.ts';
-import type { ScreenSize } from '../screen/terminal-output.ts';
-import type { Look } from '../text/look.ts';
-import { printable } from '../text/printable.ts';
-import { allPages } from './all-pages.ts';
-import type { Browser } from './browser.ts';
-import type { RackFacts } from './rack-facts.ts';
+import { type Millis, millis, minutes, renderDuration } from '../../../core/values/millis.ts';
+import { parseTimestamp } from '../../../core/values/timestamp.ts';
+import { remainingTime } from '../../run/remaining-time.ts';
+import type { RunView } from '../../run/run-view.ts';
+import { verbOf } from '../../run/verb-of.ts';
+import { cutRow, type Row, type Segment } from '../../screen/screen-row.ts';
+import type { ScreenSize } from '../../screen/terminal-output.ts';
+import type { Look } from '../../text/look.ts';
+import { printable } from '../../text/printable.ts';
+import { allPages } from '../all-pages.ts';
+import type { Browser } from '../browser.ts';
+import type { RackFacts } from '../rack-facts.ts';
+import { contentAt } from '../visible-rows.ts';
 import { detailRows, renderRows } from './render-rows.ts';
-import { contentAt } from './visible-rows.ts';
 
 /** Title, pages and heads above the rows; the last line below them. */
 const frameRows = 4 + detailRows;

@@ -1,5 +1,5 @@
-import type { PageName, PageRow } from './page.ts';
-import type { RackFacts } from './rack-facts.ts';
+import type { PageName, PageRow } from '../page.ts';
+import type { RackFacts } from '../rack-facts.ts';
 
 /** What an action is for. */
 export interface Target {
