@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { CliWorld } from '../test/fakes/cli-world.ts';
+import { actions } from '../ui/pages/keys/actions.ts';
 import { examples } from './commands/examples.ts';
 import { createProgram, leavesOf } from './create-program.ts';
 import { runCli } from './run-cli.ts';
@@ -36,6 +37,18 @@ describe('the command line', () => {
     for (const { command } of leavesOf(program)) command.action(() => undefined);
     await expect(program.parseAsync(words, { from: 'user' })).resolves.toBeDefined();
   });
+
+  it.each(actions.filter(({ takes }) => takes !== 'override' && takes !== 'retry'))(
+    'understands the line of the key $key: $title',
+    async ({ takes, words, onlyReads, wantsReason }) => {
+      const row = { id: '', cells: [], stranger: '52:54:00:00:00:09' };
+      const line = words({ machines: takes === 'many' ? ['cp-1', 'cp-2'] : ['cp-1'], rackFile: 'lab.yaml', row });
+      const typed = [...(wantsReason ? line.with(-1, 'why') : line), ...(onlyReads ? ['--state', 'here'] : [])];
+      const program = create();
+      for (const { command } of leavesOf(program)) command.action(() => undefined);
+      await expect(program.parseAsync(typed, { from: 'user' })).resolves.toBeDefined();
+    },
+  );
 
   it('puts a command together in the same way alone as among all others', () => {
     const helpOf = (program: Command, name: string) =>

@@ -1,6 +1,7 @@
-import { foldView, noFacts, type PageName, type RackFacts } from '../../ui/pages/index.ts';
+import { foldView, noFacts, type PageName, type Place, type RackFacts } from '../../ui/pages/index.ts';
 import type { World } from '../session/world.ts';
 import type { Chosen } from './choose-rack.ts';
+import { followKernel } from './follow-kernel.ts';
 import { followRuns } from './follow-runs.ts';
 import { type Part, readPart, sources } from './rack-readings.ts';
 
@@ -8,7 +9,7 @@ import { type Part, readPart, sources } from './rack-readings.ts';
 const partsOf: Readonly<Partial<Record<PageName, readonly Part[]>>> = {
   racks: ['places', 'machines', 'racks'],
   machines: ['places', 'machines'],
-  machine: ['machines'],
+  machine: ['machines', 'checks', 'gates', 'storage', 'boots', 'journal'],
   checks: ['checks', 'gates'],
   storage: ['storage'],
   platform: ['platform'],
@@ -25,6 +26,7 @@ export class FactsKeeper {
   readonly #onChange: () => void;
   #chosen: Chosen = {};
   #following = new AbortController();
+  #kernel: { readonly machine: string; readonly following: AbortController } | undefined;
   /** When each part was answered last, by the steady clock; for ever in the future while it is asked. */
   readonly #answered = new Map<Part, number>();
 
@@ -40,37 +42,60 @@ export class FactsKeeper {
     this.#following = new AbortController();
     this.#chosen = chosen;
     const { interfaces, isReadOnly } = this.facts;
-    const { rack, rackFile } = chosen;
-    this.#change({
+    const { rack, rackFile, state } = chosen;
+    this.facts = {
       ...noFacts,
       ...{ interfaces, isReadOnly },
       ...(rack === undefined ? {} : { rack }),
       ...(rackFile === undefined ? {} : { rackFile }),
-    });
-    this.askAll();
+      ...(state === undefined ? {} : { state }),
+    };
+    this.#onChange();
+    this.#answered.clear();
     // A log that cannot be read shows no run, and all else goes on.
     this.#follow(chosen, this.#following.signal).catch(() => undefined);
   }
 
   /** Asks for what this page shows, where it is time to. */
-  look(page: PageName): void {
+  look({ page, machine }: Pick<Place, 'page' | 'machine'>): void {
+    if (machine !== this.#kernel?.machine) this.#followKernel(machine);
     const shown = partsOf[page] ?? [];
     for (const part of new Set<Part>([...shown, 'checks'])) {
       const { every, everyByMachine = 0 } = sources[part];
       const machines = this.facts.places.value?.length ?? 0;
       const pause = Math.max(every, everyByMachine * machines) * (shown.includes(part) ? 1 : seldom);
       const answered = this.#answered.get(part);
-      if (answered === undefined || this.#world.clock.monotonic() - answered >= pause) void this.#ask(part);
+      const age = answered === undefined ? Number.POSITIVE_INFINITY : this.#world.clock.monotonic() - answered;
+      // Gates take a minute to answer: for so long those of the morning would pass for the present.
+      if (part === 'gates' && age > seldom * pause) this.#change({ gates: {} });
+      if (age >= pause) void this.#ask(part);
     }
   }
 
   /** Everything may have changed: it is asked for again as soon as somebody looks. */
   askAll(): void {
-    this.#answered.clear();
+    for (const [part, at] of this.#answered) if (Number.isFinite(at)) this.#answered.delete(part);
   }
 
   close(): void {
     this.#following.abort();
+    this.#followKernel(undefined);
+  }
+
+  #followKernel(machine: string | undefined): void {
+    this.#kernel?.following.abort();
+    this.#kernel = machine === undefined ? undefined : { machine, following: new AbortController() };
+    this.#change({ kernel: {} });
+    const { rackFile, state } = this.#chosen;
+    // A stranger goes by his MAC address, and we have no keys to his log.
+    if (this.#kernel === undefined || machine === undefined || rackFile === undefined || machine.includes(':')) return;
+    const { signal } = this.#kernel.following;
+    const wishes = { follow: true, tail: -1, signal, ...(state === undefined ? {} : { state }) };
+    const read = async (onLine: (line: string) => void) => {
+      const { readLog } = await import('../actions/look/logs.ts');
+      await readLog(machine, rackFile, { ...wishes, onLine }, this.#world);
+    };
+    void followKernel(read, (kernel) => this.#change({ kernel }), this.#world.clock, signal);
   }
 
   async #ask(part: Part): Promise<void> {
@@ -89,8 +114,14 @@ export class FactsKeeper {
       if (isAtWork !== this.facts.isAtWork && !signal.aborted) this.#change({ isAtWork });
       return isAtWork;
     };
-    for await (const event of followRuns(stateDirectory, this.#world, isAlive, signal))
+    let endedAt = '';
+    for await (const event of followRuns(stateDirectory, this.#world, isAlive, signal)) {
+      if (signal.aborted) return;
       this.#change({ run: foldView(this.facts.run, event) });
+      if (event.type !== 'run.finished' || event.at === endedAt) continue;
+      endedAt = event.at;
+      this.askAll();
+    }
   }
 
   #change(next: Partial<RackFacts>): void {

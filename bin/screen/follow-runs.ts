@@ -4,18 +4,23 @@ import { seconds } from '../../core/values/millis.ts';
 import { followEvents } from '../session/printing/follow-events.ts';
 import { eventLogPath } from '../session/record-events.ts';
 
-/** The events of the last run on a rack, then those of every run that comes after it, until the signal aborts. */
+/** The events of the last run on a rack, then those of every run that comes after it, until the signal aborts. `isAlive` is asked all the while. */
 export async function* followRuns(
   stateDirectory: string,
   world: { readonly files: Pick<Files, 'open'>; readonly clock: Pick<Clock, 'sleep'> },
   isAlive: () => Promise<boolean>,
   signal: AbortSignal,
 ): AsyncGenerator<StampedEvent> {
-  let isTold = false;
+  const path = eventLogPath(stateDirectory);
+  let toldBytes: number | undefined;
   while (!signal.aborted) {
-    if (!isTold || (await isAlive()))
-      yield* followEvents({ path: eventLogPath(stateDirectory), ...world, isAlive, signal });
-    isTold = true;
+    // A short run may have come and gone since the last look.
+    const file = await world.files.open(path);
+    await file?.close();
+    const bytes = file?.sizeBytes ?? 0;
+    if (bytes === toldBytes) await isAlive();
+    else yield* followEvents({ path, ...world, isAlive, signal });
+    toldBytes = bytes;
     await world.clock.sleep(seconds(1), signal);
   }
 }

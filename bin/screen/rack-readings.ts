@@ -1,14 +1,16 @@
 import { faultFrom } from '../../core/fault.ts';
 import { readJournalText } from '../../core/journal/journal-end.ts';
+import { journalBroken } from '../../core/journal/journal-faults.ts';
 import { readJournal } from '../../core/journal/read-journal.ts';
 import { type Millis, millis, minutes, seconds } from '../../core/values/millis.ts';
+import { machinesOf } from '../../ui/index.ts';
 import type { Listed, RackFacts, Reading } from '../../ui/pages/index.ts';
 import type { Listing } from '../session/printing/print-listing.ts';
 import type { World } from '../session/world.ts';
 import type { Chosen } from './choose-rack.ts';
 
 /** The parts of what the screen shows that have to be asked for again and again. */
-export type Part = 'racks' | 'places' | 'machines' | 'checks' | 'gates' | 'storage' | 'platform' | 'journal';
+export type Part = 'racks' | 'places' | 'machines' | 'checks' | 'gates' | 'storage' | 'platform' | 'journal' | 'boots';
 
 interface Source<Name extends Part> {
   /** While a page shows it, how long after an answer it is asked again. */
@@ -59,7 +61,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
   checks: {
     every: seconds(20),
     read: async ({ rackFile, ...chosen }, world) => {
-      if (rackFile === undefined) return [];
+      if (rackFile === undefined) return undefined;
       const { statusJob } = await import('../actions/look/status.ts');
       const { checkStatus } = await import('../../agent/status/check-status.ts');
       return checkStatus(await statusJob(rackFile, stateOf(chosen), world), world);
@@ -77,10 +79,13 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
   },
   storage: {
     every: seconds(10),
-    read: async ({ rackFile }, world) => {
+    read: async ({ rackFile, ...chosen }, world, { storage }) => {
       if (rackFile === undefined) return undefined;
       const { hasTrouble, listStorage } = await import('../actions/storage/storage-status.ts');
-      return listed(await listStorage(rackFile, world), hasTrouble);
+      // The rate of a resync takes a second look, for which an empty page does not wait.
+      const second = storage.value === undefined ? undefined : { clock: world.clock };
+      const listing = await listStorage(rackFile, world, stateOf(chosen), second);
+      return listed(listing, hasTrouble, ({ node }) => [node]);
     },
   },
   platform: {
@@ -88,7 +93,11 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     read: async ({ rackFile }, world) => {
       if (rackFile === undefined) return undefined;
       const { isReady, listPlatform } = await import('../actions/platform/platform-status.ts');
-      return listed(await listPlatform(rackFile, world), (layer) => !isReady(layer));
+      return listed(
+        await listPlatform(rackFile, world),
+        (layer) => !isReady(layer),
+        () => [],
+      );
     },
   },
   journal: {
@@ -96,8 +105,29 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     read: async ({ stateDirectory }, world) => {
       if (stateDirectory === undefined) return undefined;
       const { listEntries } = await import('../actions/look/journal.ts');
-      const { text } = await readJournalText(`${stateDirectory}/journal.jsonl`, world.files);
-      return listed(listEntries(readJournal(text).entries.toReversed()), () => false);
+      const path = `${stateDirectory}/journal.jsonl`;
+      const { text, older } = await readJournalText(path, world.files);
+      const { entries, broken } = readJournal(text);
+      const fault = broken === undefined ? older : journalBroken({ path, ...broken });
+      const { heads, rows } = listed(
+        listEntries(entries.toReversed()),
+        ({ record }) => record.type === 'step.failed',
+        ({ record }) => machinesOf(record),
+      );
+      const first =
+        fault === undefined
+          ? []
+          : [{ id: 'broken', cells: ['', 'broken', fault.message], machines: [], isTrouble: true }];
+      return { heads, rows: [...first, ...rows] };
+    },
+  },
+  boots: {
+    // The run that is under way tells its own.
+    every: minutes(10),
+    read: async ({ stateDirectory }, world) => {
+      if (stateDirectory === undefined) return undefined;
+      const { readBoots } = await import('../actions/boot/boot-trace.ts');
+      return readBoots(stateDirectory, world);
     },
   },
 };
@@ -108,17 +138,29 @@ const stateOf = ({ state }: Pick<Chosen, 'state'>) => (state === undefined ? {} 
 export async function readPart(part: Part, facts: RackFacts, chosen: Chosen, world: World): Promise<Reading<unknown>> {
   try {
     const value = await sources[part].read(chosen, world, facts);
-    return value === undefined ? {} : { value };
+    if (value !== undefined) return { value };
+    return part === 'places'
+      ? {}
+      : { problem: 'Only its rack file lets anybody ask: open the screen in the folder that has it.' };
   } catch (thrown) {
     return { ...facts[part], problem: faultFrom(thrown).message };
   }
 }
 
 /** The same columns that the command prints without `-o wide`. */
-function listed<Item>({ items, columns }: Listing<Item>, isTrouble: (item: Item) => boolean): Listed {
+function listed<Item>(
+  { items, columns, nameOf }: Listing<Item>,
+  isTrouble: (item: Item) => boolean,
+  about: (item: Item) => readonly string[],
+): Listed {
   const shown = columns.filter(({ isWide }) => isWide !== true);
   return {
     heads: shown.map(({ head }) => head),
-    rows: items.map((item) => ({ cells: shown.map(({ cell }) => cell(item)), isTrouble: isTrouble(item) })),
+    rows: items.map((item) => ({
+      id: nameOf(item),
+      cells: shown.map(({ cell }) => cell(item)),
+      machines: about(item),
+      isTrouble: isTrouble(item),
+    })),
   };
 }

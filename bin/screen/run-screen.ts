@@ -2,6 +2,7 @@ import type { ExitCode } from '../../core/fault.ts';
 import { millis, seconds } from '../../core/values/millis.ts';
 import { chooseFace } from '../../ui/index.ts';
 import { type Deed, openBrowser, openTerminal, type PageName, pressKey, type RackFacts } from '../../ui/pages/index.ts';
+import { answer } from '../session/printing/answer.ts';
 import type { World } from '../session/world.ts';
 import { type Chosen, chooseHere, chooseRack } from './choose-rack.ts';
 import { FactsKeeper } from './facts-keeper.ts';
@@ -24,12 +25,13 @@ const betweenFrames = millis(100);
 const restAfterFrame = 14;
 const oldestFrame = seconds(1);
 
-/** The screen on the rack file of this folder, else on the racks that this computer knows. Ends with 0. */
-export async function runScreen({ readonly: isReadOnly }: ScreenFlags, world: World): Promise<ExitCode> {
-  const chosen = await chooseHere(world);
-  await keepScreen({ chosen, page: chosen.rack === undefined ? 'racks' : 'machines', isReadOnly }, world);
-  return 0;
-}
+/** The screen on the rack file of this folder, else on the racks that this computer knows. Ends with 0, or as a rack file that names no rack does. */
+export const runScreen = ({ readonly: isReadOnly }: ScreenFlags, world: World): Promise<ExitCode> =>
+  answer(world, async () => {
+    const chosen = await chooseHere(world);
+    await keepScreen({ chosen, page: chosen.rack === undefined ? 'racks' : 'machines', isReadOnly }, world);
+    return 0;
+  });
 
 /**
  * The screen that stays open until somebody leaves; gives what it showed last. It takes no lock and writes on no machine; what is
@@ -55,8 +57,13 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
   const deeds: Deed[] = [];
   let pause = new AbortController();
   leaving.signal.addEventListener('abort', () => pause.abort());
+  const redraw = () => {
+    isDirty = true;
+    pause.abort();
+  };
+  out.on('resize', redraw);
   const terminal = await openTerminal(
-    { out, input, ...look },
+    { out, input, clock, ...look },
     (key) => {
       const pressed = pressKey(browser, key, {
         facts: keeper.facts,
@@ -66,8 +73,7 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
       });
       browser = pressed.browser;
       if (pressed.deed !== undefined) deeds.push(pressed.deed);
-      isDirty = true;
-      pause.abort();
+      redraw();
     },
     leaving.signal,
   );
@@ -77,7 +83,7 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
     else if (deed.kind === 'open') keeper.choose(await chooseRack(deed.rack, world));
     else {
       isLent = true;
-      await terminal.lend(async () => `It ended with exit code ${await world.runHere(deed.words)}.`);
+      await terminal.lend(deed.words, async () => `It ended with exit code ${await world.runHere(deed.words)}.`);
       isLent = false;
       // It may have written the first rack file of this folder.
       if (keeper.facts.rackFile === undefined) keeper.choose(await chooseHere(world));
@@ -89,7 +95,7 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
   let rest = betweenFrames;
   try {
     while (!leaving.signal.aborted) {
-      keeper.look(browser.place.page);
+      keeper.look(browser.place);
       pause = new AbortController();
       if (isDirty || clock.monotonic() - drawnAt >= oldestFrame) {
         isDirty = false;
@@ -103,6 +109,7 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
     }
   } finally {
     forget();
+    out.off('resize', redraw);
     keeper.close();
     await terminal.close();
   }

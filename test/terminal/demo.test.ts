@@ -35,12 +35,14 @@ it('the demo asks who sits there, stays on, and can be looked around in from a s
   // The screen that stays open: looked at, a command begun from it, and left.
   await two.runs('rackwright');
   await two.sees(/> . cp-1 +ready/);
+  await two.presses('Enter');
+  await two.presses('/');
+  for (const key of ['is running', 'Enter']) await two.presses(key);
+  await two.sees(/\d\d:\d\d:\d\d \[talos\] machine is running/);
   await two.presses('4');
   await two.sees(/ok +etcd +3 of 3 members vote/);
   await two.presses('D');
-  await two.sees(/rackwright diff rack\.yaml +enter begins it/);
-  await two.presses('Enter');
-  await two.sees(/It ended with exit code \d\. Enter goes back to the screen\./);
+  await two.sees(/rackwright diff rack\.yaml[^]*It ended with exit code \d\. Enter goes back to the screen\./);
   await two.presses('Enter');
   await two.sees(/\[4 checks\][^]*q leaves/);
   await two.presses('q');

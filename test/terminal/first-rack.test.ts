@@ -13,8 +13,8 @@ it('a person discovers a network, installs what was found without powering it on
   await site.powerOn(speed);
   const terminal = await site.terminal('one');
   await terminal.runs(`rackwright discover --interface lo ${known}`);
-  await terminal.shows(/○ 3c:ec:ef:77:01:11 +found +127\.77\.1\.11: maint/);
-  await terminal.shows(/○ 3c:ec:ef:77:02:23 +found +127\.77\.1\.23: maint/);
+  await terminal.shows(/○ 3c:ec:ef:77:01:11 +found\s+127\.77\.1\.11: maint/);
+  await terminal.shows(/○ 3c:ec:ef:77:02:23 +found\s+127\.77\.1\.23: maint/);
   await terminal.presses('C-c');
   await terminal.shows(/2 machines found \(exit code 0\)\n\s+next +rackwright plan install rack\.yaml/);
 

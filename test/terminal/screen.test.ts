@@ -7,7 +7,7 @@ import type { Terminal } from './terminal.ts';
 /** A key shows its command line, and Enter begins that. */
 async function begins(terminal: Terminal, key: string, line: string): Promise<void> {
   await terminal.presses(key);
-  await terminal.sees(new RegExp(`rackwright ${line} +enter begins it`));
+  await terminal.sees(new RegExp(`rackwright ${line}\\s+enter begins it`));
   await terminal.presses('Enter');
 }
 

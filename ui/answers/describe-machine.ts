@@ -33,6 +33,7 @@ function identityLines(machine: MachineReport): string[] {
     field('MAC addresses', macs.join(', ')),
     field('State', stage === undefined || stage === state ? state : `${state}, ${stage}`),
     ...(held === undefined ? [] : [field('Held', held)]),
+    ...(machine.locked === undefined ? [] : [field('Locked', machine.locked)]),
     ...conflicts.map(({ mac, others }) => field('Conflict', `${mac} is also of ${others.join(', ')}`)),
     field('Address', address),
     field('Last seen', seen(machine)),

@@ -36,7 +36,7 @@ describe('chooseFace', () => {
     expect(chooseFace({ ...terminal, env: { TERM: 'xterm' } }).isUtf8).toBe(false);
   });
 
-  it('writes ASCII to a serial terminal', () => {
-    expect(withEnv({ TERM: 'vt220' })).toMatchObject({ kind: 'screen', isUtf8: false });
+  it('writes ASCII to a serial terminal, and as slowly as it takes it', () => {
+    expect(withEnv({ TERM: 'vt220' })).toMatchObject({ kind: 'screen', isUtf8: false, bytesPerSecond: 960 });
   });
 });

@@ -40,6 +40,18 @@ const failed: Event = {
 };
 const never = new AbortController().signal;
 
+it('the three faces tell what has failed and how the run has ended in the same words', async () => {
+  const fault = { ...sampleFault, title: 'The disk is gone', remedy: 'Put it back.' };
+  const ended: Event = { type: 'run.finished', outcome: '1 machine failed', exitCode: 6, next: 'rackwright up' };
+  for (const kind of ['screen', 'plain', 'json'] as const) {
+    const { face, out, err } = faceOf(kind);
+    for (const event of [...sampleRun, { ...failed, fault }, ended]) face.show(stamp(event));
+    await face.close();
+    for (const words of [fault.title, fault.remedy, '1 machine failed', /exit code 6|"exitCode":6/])
+      expect(out.text + err.text, kind).toMatch(words);
+  }
+});
+
 describe('the plain face', () => {
   it('writes lines to the output and faults to the error stream', async () => {
     const { face, out, err } = faceOf('plain');

@@ -26,6 +26,8 @@ export interface FaceOptions extends Look {
    * process must not read them; then none is read.
    */
   readonly onInterrupt?: (() => void) | undefined;
+  /** What a serial line carries; left out for every other terminal. */
+  readonly bytesPerSecond?: number;
   /** Size of the screen in characters; the terminal's own when left out. */
   readonly width?: number;
   readonly height?: number;

@@ -115,13 +115,14 @@ describe('the screen', () => {
       10:00:08 approved plan 3f9c2a10b7d8
       10:00:00 done     cp-1: Install Talos (0s)
       rack-7   up: 1 of 3 steps in 32s
-          LANE               DONE   STEP            FOR   WHY IT WAITS
-      > = 52:54:00:00:00:09         held                  10.0.0.109: not in the r...
-        @ eth1                      answers boots         at 10.0.0.1; last talos-...
+          LANE               DONE   STEP            FOR
+      > = 52:54:00:00:00:09         held
+            10.0.0.109: not in the rack file
+        @ eth1                      answers boots
+            at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB
         . rack-7             0/1    Bootstrap etcd
         o node-1             0/1    Install Talos
-        + cp-1               1/1    done
-        10.0.0.109: not in the rack file"
+        + cp-1               1/1    done"
     `);
     await face.close();
   });
@@ -130,9 +131,9 @@ describe('the screen', () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun);
     await clock.advance(seconds(1));
-    expect(terminal.text).toMatch(/cp-1 +0\/1 +Install Talos +22s /);
+    expect(terminal.text).toMatch(/cp-1 +0\/1 +Install Talos +22s\s/);
     await clock.advance(seconds(61));
-    expect(terminal.text).toMatch(/cp-1 +0\/1 +Install Talos +1m23s /);
+    expect(terminal.text).toMatch(/cp-1 +0\/1 +Install Talos +1m23s\s/);
     expect(terminal.text).not.toContain(' 22s');
     await face.close();
   });
@@ -216,6 +217,16 @@ describe('the screen', () => {
     };
     show(...sampleRun);
     expect(await clock.advance(millis(100))).toBeGreaterThan(100);
+    await face.close();
+  });
+
+  it('writes no more than a line of 9600 baud carries, though the system takes it at once', async () => {
+    const look = { isUtf8: false, hasColour: false, bytesPerSecond: 960 };
+    const { terminal, clock, show, face } = openFace(new FakeTerminal(), look);
+    show(...sampleRun);
+    const pause = await clock.advance(millis(100));
+    expect(terminal.raw.length).toBeGreaterThan(960);
+    expect(pause).toBeGreaterThanOrEqual(terminal.raw.length / 0.96);
     await face.close();
   });
 

@@ -75,7 +75,7 @@ export function createScreenFace(options: FaceOptions): Face {
       const isStale =
         screen !== undefined && view.outcome === undefined && secondOf(clock.now().getTime()) !== drawnSecond;
       if (isPressed || ((isDirty || isStale) && clock.monotonic() >= newsDueAt)) await inTurn(paint);
-      await clock.sleep(pauses.beforeKey, closing.signal);
+      await clock.sleep(millis(Math.max(pauses.beforeKey, terminal.takeLineTime(options))), closing.signal);
     }
   };
   const drawing = draw();

@@ -13,7 +13,13 @@ export interface Place extends Subject {
 /** A command line that was chosen and not begun: Enter begins it, anything else takes it back. */
 export interface Proposal {
   readonly words: readonly string[];
+  readonly caution?: string;
 }
+
+/** The last line while it is typed into. A reason goes on the last of its `words`. */
+export type Typing =
+  | { readonly what: 'filter' | 'command'; readonly text: string }
+  | { readonly what: 'reason'; readonly text: string; readonly words: readonly string[] };
 
 /** Where an operator is on the screen. It belongs to him alone: nothing of it has an effect on a run. */
 export interface Browser {
@@ -21,7 +27,7 @@ export interface Browser {
   /** The places that `esc` goes back to, the last one first. */
   readonly before: readonly Place[];
   readonly marked: ReadonlySet<string>;
-  readonly typing?: { readonly what: 'filter' | 'command'; readonly text: string };
+  readonly typing?: Typing;
   readonly proposal?: Proposal;
   /** Said once, in the last line. */
   readonly word?: string;

@@ -1,7 +1,7 @@
 /** The screen that stays open. Apart from what commands print with, because few of them need it. */
 
 export { foldView } from '../run/fold-view.ts';
-export { type Browser, openBrowser } from './browser.ts';
+export { type Browser, openBrowser, type Place } from './browser.ts';
 export type { Deed, KeyPress } from './keys/key-press.ts';
 export { pressKey } from './keys/press-key.ts';
 export { openTerminal, type PagesTerminal } from './open-terminal.ts';

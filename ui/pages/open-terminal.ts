@@ -5,23 +5,26 @@ import { openSink } from '../faces/sink.ts';
 import { letGo } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
 import { TerminalOutput } from '../screen/terminal-output.ts';
+import { printable } from '../text/printable.ts';
 import type { Browser } from './browser.ts';
 import { renderPage, rowsOnPage } from './frame/render-page.ts';
 import type { KeyPress } from './keys/key-press.ts';
+import { joinWords } from './keys/split-words.ts';
 import type { RackFacts } from './rack-facts.ts';
 
 /** The terminal while pages are on it. */
 export interface PagesTerminal {
   /** How many rows of a page fit now. */
   rowsOnPage(): number;
+  /** Resolves when the frame has gone over the line, so that keys are not answered behind frames that nobody needs any more. */
   draw(browser: Browser, facts: RackFacts, now: Millis): Promise<void>;
-  /** Gives the terminal to `work`, as it was before, and draws again when a person has seen how that ended. */
-  lend(work: () => Promise<string>): Promise<void>;
+  /** Gives the terminal as it was before to `work`, which runs these words, and draws again when a person has seen how that ended. */
+  lend(words: readonly string[], work: () => Promise<string>): Promise<void>;
   close(): Promise<void>;
 }
 
 export async function openTerminal(
-  options: Omit<FaceOptions, 'err' | 'clock'>,
+  options: Omit<FaceOptions, 'err'>,
   onKey: (key: KeyPress) => void,
   signal: AbortSignal,
 ): Promise<PagesTerminal> {
@@ -33,10 +36,15 @@ export async function openTerminal(
   let screen = open();
   return {
     rowsOnPage: () => rowsOnPage(terminal),
-    draw: (browser, facts, now) => screen.paint(renderPage(browser, facts, terminal, now, options)),
-    lend: async (work) => {
+    draw: async (browser, facts, now) => {
+      await screen.paint(renderPage(browser, facts, terminal, now, options));
+      const onLine = terminal.takeLineTime(options);
+      if (onLine > 0) await options.clock.sleep(onLine, signal);
+    },
+    lend: async (words, work) => {
       await screen.close();
       await letGo(input);
+      sink.write(`${printable(joinWords(['rackwright', ...words]), options)}\n`);
       const end = await work();
       await askLine(`\n${end} Enter goes back to the screen.`, { input, sink }, signal);
       await letGo(input);

@@ -17,6 +17,8 @@ export type PageName =
 
 export type Cell = string | Segment;
 
+export const textOf = (cell: Cell | undefined): string => (typeof cell === 'object' ? cell.text : (cell ?? ''));
+
 /** A line that the cursor can stand on. */
 export interface PageRow {
   /** Stays the same while the row moves: the cursor goes with it. */
@@ -28,6 +30,8 @@ export interface PageRow {
   readonly stranger?: string;
   /** The command line that goes on against what it says; its last word is one that only lacks the reason. */
   readonly override?: readonly string[];
+  /** The command line that tries again what has failed here, and what is to be known before. */
+  readonly retry?: { readonly words: readonly string[]; readonly caution: string };
   /** The rack that Enter opens. */
   readonly rack?: string;
   /** The command line that goes on from here. */
@@ -38,7 +42,13 @@ export interface PageRow {
 export interface PageContent {
   /** Above the columns; none for text. */
   readonly heads?: readonly string[];
+  /** Heads of the columns that a narrow terminal does without, the least needed first. */
+  readonly spare?: readonly string[];
+  /** Head of the column that the page is looked at for. */
+  readonly told?: string;
   readonly rows: readonly PageRow[];
+  /** Why the rows are not all that there is, or not how it is now. */
+  readonly caveat?: string | undefined;
   /** Said in the place of rows where there are none. */
   readonly empty: string;
 }

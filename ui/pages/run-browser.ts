@@ -49,6 +49,8 @@ const factsOf = (run: RunView): RackFacts => ({
   rack: run.rack,
   run,
   isAtWork: run.outcome === undefined,
+  isOwnRun: true,
   machines: { value: [] },
+  gates: { value: [] },
   ...{ racks: elsewhere, checks: elsewhere, storage: elsewhere, platform: elsewhere, journal: elsewhere },
 });

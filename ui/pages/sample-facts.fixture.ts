@@ -1,6 +1,5 @@
 import type { MachineReport } from '../../core/machines/machine-report.ts';
-import { emptyView } from '../run/run-view.ts';
-import type { RackFacts } from './rack-facts.ts';
+import { noFacts, type RackFacts } from './rack-facts.ts';
 
 /** A machine that runs. */
 export const sampleMachine = (name: string, more: Partial<MachineReport> = {}): MachineReport => ({
@@ -19,18 +18,10 @@ export const sampleMachine = (name: string, more: Partial<MachineReport> = {}): 
 
 /** A rack of two machines at which nobody works. */
 export const sampleFacts: RackFacts = {
-  racks: {},
+  ...noFacts,
   rack: 'rack-7',
   rackFile: 'rack.yaml',
-  run: emptyView,
-  isAtWork: false,
-  places: {},
   machines: { value: [sampleMachine('cp-1'), sampleMachine('node-1', { held: 'two answer as node-1' })] },
-  checks: {},
-  gates: {},
-  storage: {},
-  platform: {},
-  journal: {},
   interfaces: ['eth1'],
   isReadOnly: false,
 };

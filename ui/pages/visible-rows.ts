@@ -2,10 +2,8 @@ import type { Millis } from '../../core/values/millis.ts';
 import type { Look } from '../text/look.ts';
 import { pageOf } from './all-pages.ts';
 import type { Place } from './browser.ts';
-import type { Cell, PageContent, PageRow } from './page.ts';
+import { type PageContent, type PageRow, textOf } from './page.ts';
 import type { RackFacts } from './rack-facts.ts';
-
-export const textOf = (cell: Cell | undefined): string => (typeof cell === 'object' ? cell.text : (cell ?? ''));
 
 /** What the page shows at this place: only the rows with the text that is looked for, in the order that was chosen. */
 export function contentAt(place: Place, facts: RackFacts, now: Millis, look: Look): PageContent {

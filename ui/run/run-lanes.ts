@@ -1,4 +1,5 @@
 import { explainStall } from '../../core/boots/explain-stall.ts';
+import type { FaultView } from '../../core/fault.ts';
 import { type Millis, millis, minutes } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { renderBytes } from '../text/render-bytes.ts';
@@ -29,6 +30,8 @@ export interface Lane {
   /** An estimate of what its steps still take. */
   readonly left?: Millis;
   readonly why: string;
+  /** Of the step, when it has failed. */
+  readonly fault?: FaultView;
 }
 
 /**
@@ -94,6 +97,7 @@ function laneOfSteps(
     ...(step !== undefined && isActive(step) ? { active: step } : {}),
     ...(left === 0 ? {} : { left: millis(left) }),
     why: step?.fault?.title ?? step?.reason ?? '',
+    ...(step?.fault === undefined ? {} : { fault: step.fault }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { Writable } from 'node:stream';
+import { type Millis, millis } from '../../core/values/millis.ts';
 import type { OutputStream, Sink } from '../faces/sink.ts';
 
 /** In characters. */
@@ -18,6 +19,7 @@ export class TerminalOutput extends Writable {
   readonly #stream: OutputStream;
   readonly #sink: Sink;
   readonly #fixed: Partial<ScreenSize>;
+  #untimedBytes = 0;
   readonly #onResize = () => this.emit('resize');
 
   constructor(stream: OutputStream, sink: Sink, fixed: Partial<ScreenSize>) {
@@ -36,7 +38,18 @@ export class TerminalOutput extends Writable {
     return this.#fixed.rows ?? orUsual(this.#stream.rows, usualSize.rows);
   }
 
+  /**
+   * How long a line of this speed needs for what was written since the last call. The system takes some seconds of it at once, so that
+   * the time of a write does not tell; and once it is full, a write holds up the whole process.
+   */
+  takeLineTime({ bytesPerSecond = Number.POSITIVE_INFINITY }: { readonly bytesPerSecond?: number }): Millis {
+    const bytes = this.#untimedBytes;
+    this.#untimedBytes = 0;
+    return millis(Math.ceil((1000 * bytes) / bytesPerSecond));
+  }
+
   override _write(text: string, _encoding: string, written: () => void): void {
+    this.#untimedBytes += Buffer.byteLength(text);
     this.#sink.write(text);
     written();
   }

@@ -37,14 +37,16 @@ export const bootTrace = (
 ): Promise<ExitCode> =>
   answer(world, async () => {
     const stateDirectory = await findState(path, flags, world);
-    const text = (await world.files.readText(eventLogPath(stateDirectory))) ?? '';
-    const timelines = parseEvents(text).reduce<BootTimelines>(
-      (all, event: StampedEvent) => foldBoot(all, event),
-      new Map(),
-    );
+    const timelines = await readBoots(stateDirectory, world);
     await tell(choose([...timelines.values()], wanted), flags.output, world);
     return 0;
   });
+
+/** How each machine booted last, in whichever run that was. */
+export async function readBoots(stateDirectory: string, { files }: Pick<World, 'files'>): Promise<BootTimelines> {
+  const text = (await files.readText(eventLogPath(stateDirectory))) ?? '';
+  return parseEvents(text).reduce<BootTimelines>((all, event: StampedEvent) => foldBoot(all, event), new Map());
+}
 
 function choose(timelines: readonly BootTimeline[], wanted: string | undefined): readonly BootTimeline[] {
   if (wanted === undefined) return timelines;

@@ -17,23 +17,16 @@ export interface LogsFlags {
 /** The log of a machine's kernel, which Talos writes its own into, or of one of its services; until the operator leaves, when he follows it. */
 export const logs = (machine: string, path: string, flags: LogsFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
-    const place = await readRackPlace(path, flags, world);
-    const { spec } = place.rackFile;
-    const entry = ensureMachine(spec, machine);
-    const accessFiles = accessFilesOf(spec, place.directory);
-    const { talos } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
     const leaving = new AbortController();
     const forget = world.onInterrupt(() => leaving.abort());
     const { service, follow, tail } = flags;
+    // Of a kernel's log that ends only the last so many lines are printed, unless that is negative.
+    const last = service === undefined && !follow ? tail : -1;
+    const kept: string[] = [];
+    const onLine = (line: string) => (last < 0 ? printLines(world, [line]) : void kept.push(line));
     try {
-      await talos(entry, async (client) => {
-        const options = { signal: leaving.signal };
-        const pieces =
-          service === undefined
-            ? client.dmesg({ follow }, options)
-            : client.logs({ service, follow, lastLines: tail }, options);
-        await print(pieces, service === undefined && !follow ? tail : -1, world);
-      });
+      await readLog(machine, path, { ...flags, onLine, signal: leaving.signal }, world);
+      printLines(world, kept.slice(Math.max(0, kept.length - last)));
     } catch (thrown) {
       // Whoever leaves has not met a fault.
       if (!leaving.signal.aborted) throw thrown;
@@ -43,15 +36,26 @@ export const logs = (machine: string, path: string, flags: LogsFlags, world: Wor
     return 0;
   });
 
-/** Lines as they come; of a log that ends, only the last so many, unless that is negative. */
-async function print(pieces: AsyncIterable<Uint8Array>, last: number, world: World): Promise<void> {
-  const kept: string[] = [];
-  const decoder = new TextDecoder();
-  const lines = new LineSplitter((line) => {
-    if (last < 0) printLines(world, [line]);
-    else kept.push(line);
+/** Gives the lines of that log as they come. */
+export async function readLog(
+  machine: string,
+  path: string,
+  wishes: LogsFlags & { readonly onLine: (line: string) => void; readonly signal: AbortSignal },
+  world: World,
+): Promise<void> {
+  const { service, follow, tail, onLine, signal } = wishes;
+  const place = await readRackPlace(path, wishes, world);
+  const { spec } = place.rackFile;
+  const accessFiles = accessFilesOf(spec, place.directory);
+  const { talos } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+  await talos(ensureMachine(spec, machine), async (client) => {
+    const pieces =
+      service === undefined
+        ? client.dmesg({ follow }, { signal })
+        : client.logs({ service, follow, lastLines: tail }, { signal });
+    const decoder = new TextDecoder();
+    const lines = new LineSplitter(onLine);
+    for await (const piece of pieces) lines.push(decoder.decode(piece, { stream: true }));
+    lines.end();
   });
-  for await (const piece of pieces) lines.push(decoder.decode(piece, { stream: true }));
-  lines.end();
-  printLines(world, kept.slice(Math.max(0, kept.length - last)));
 }

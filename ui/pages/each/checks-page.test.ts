@@ -5,9 +5,10 @@ import { millis } from '../../../core/values/millis.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
 import { openBrowser } from '../browser.ts';
 import { pressKey } from '../keys/press-key.ts';
+import { textOf } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts } from '../sample-facts.fixture.ts';
-import { contentAt, textOf } from '../visible-rows.ts';
+import { contentAt } from '../visible-rows.ts';
 
 const look = { isUtf8: true, hasColour: false };
 const browser = openBrowser('checks');
@@ -18,7 +19,7 @@ const firstWords = (facts: RackFacts) => rowsOf(facts).map(({ cells }) => cells.
 function override(facts: RackFacts): string | undefined {
   const shown = { facts, now: millis(0), look, rowsOnPage: 10 };
   const { typing, word } = pressKey(browser, { text: 'v' }, shown).browser;
-  return typing?.text ?? word;
+  return typing?.what === 'reason' ? typing.words.join(' ') : word;
 }
 
 const runOf = (command: string, ...checks: Event[]) => ({
@@ -59,13 +60,27 @@ describe('the page of checks', () => {
   });
 
   it('opens the command that was stopped, which only lacks the reason', () => {
-    expect(override(runOf('rackwright up rack.yaml --yes', failed))).toBe("up rack.yaml --override 'cpu@cp-1=");
+    expect(override(runOf('rackwright up rack.yaml --yes', failed))).toBe('up rack.yaml --override cpu@cp-1=');
     expect(override(runOf('rackwright node replace cp-1 rack.yaml', failed))).toBe(
-      "node replace cp-1 rack.yaml --override 'cpu@cp-1=",
+      'node replace cp-1 rack.yaml --override cpu@cp-1=',
     );
     expect(override({ ...sampleFacts, gates: { value: [gate({})] } })).toBe(
-      "upgrade rack.yaml --override 'etcd-health=",
+      'upgrade rack.yaml --override etcd-health=',
     );
+  });
+
+  it('overrides a second check beside the first, and leaves the yes of the last operator out', () => {
+    const command = 'rackwright up rack.yaml --override memory=enough -y --confirm cp-1';
+    expect(override(runOf(command, failed))).toBe('up rack.yaml --override memory=enough --override cpu@cp-1=');
+  });
+
+  it('says that gates are missing, so that nobody takes their absence for consent', () => {
+    const checks = { value: [{ severity: 'ok', part: 'flux', kind: 'summary', says: 'All is applied.' }] } as const;
+    const caveatWith = (gates: RackFacts['gates']) =>
+      contentAt(browser.place, { ...sampleFacts, checks, gates }, millis(0), look).caveat;
+    expect(caveatWith({})).toMatch(/gates .* being asked/);
+    expect(caveatWith({ problem: 'cp-1 does not answer' })).toMatch(/gates .* cp-1 does not answer/);
+    expect(caveatWith({ value: [] })).toBeUndefined();
   });
 
   it('offers no way around what protects data', () => {

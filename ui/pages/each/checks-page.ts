@@ -3,7 +3,9 @@ import type { StatusLine } from '../../../core/status-line.ts';
 import type { Tone } from '../../run/machine-state.ts';
 import type { FailedCheck, RunView } from '../../run/run-view.ts';
 import { verbOf } from '../../run/verb-of.ts';
+import { askingAgain } from '../keys/asking-again.ts';
 import type { Page, PageRow } from '../page.ts';
+import { caveatOf, type RackFacts } from '../rack-facts.ts';
 
 /** Every word that a line begins with, the worst first. */
 const tones = {
@@ -26,21 +28,43 @@ export const checksPage: Page = {
   name: 'checks',
   key: '4',
   about: 'how the cluster is and what stands in the way, the worst first, each with what goes on from there',
-  content: ({ checks, gates, run, rackFile }) => {
-    const lines = [
-      ...(checks.value ?? []).map(lineOfStatus),
-      ...run.failedChecks.map((check) => lineOfCheck(check, run, rackFile)),
-      ...(gates.value ?? []).map((gate) => lineOfGate(gate, rackFile)),
-    ];
+  content: (facts) => {
+    const { checks, gates } = facts;
+    const rows = checkRows(facts);
     return {
       heads: ['SEVERITY', 'PART', 'SAYS', 'NEXT'],
-      rows: lines
-        .toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict))
-        .map(({ verdict, cells, ...row }) => ({ ...row, cells: [{ text: verdict, tone: tones[verdict] }, ...cells] })),
+      spare: ['NEXT'],
+      told: 'SAYS',
+      rows,
+      caveat: caveatOf(checks, gates) ?? (rows.length === 0 ? undefined : lacking(facts)),
       empty: checks.problem ?? 'Asking the machines.',
     };
   },
 };
+
+/** A page without a bad line must not be taken for consent while a part of it is missing. */
+function lacking({ checks, gates, rackFile }: RackFacts): string | undefined {
+  if (rackFile === undefined) return undefined;
+  if (checks.value === undefined)
+    return `Nothing is known of the cluster yet: ${checks.problem ?? 'it is being asked.'}`;
+  return gates.value === undefined
+    ? `The gates are not here yet: ${gates.problem ?? 'they are being asked.'}`
+    : undefined;
+}
+
+/** The worst first; all of them, or those that are about this machine. */
+export function checkRows({ checks, gates, run, rackFile }: RackFacts, about?: string): readonly PageRow[] {
+  const isMeant = (names: readonly (string | undefined)[]) => about === undefined || names.includes(about);
+  return [
+    ...(checks.value ?? []).filter(({ says }) => isMeant(says.split(/[^\w-]+/))).map(lineOfStatus),
+    ...run.failedChecks.filter(({ machine }) => isMeant([machine])).map((one) => lineOfCheck(one, run, rackFile)),
+    ...(gates.value ?? [])
+      .filter(({ machines, status }) => about === undefined || (status !== 'pass' && isMeant(machines)))
+      .map((gate) => lineOfGate(gate, rackFile)),
+  ]
+    .toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict))
+    .map(({ verdict, cells, ...row }) => ({ ...row, cells: [{ text: verdict, tone: tones[verdict] }, ...cells] }));
+}
 
 type Line = PageRow & { readonly verdict: Verdict };
 
@@ -52,19 +76,19 @@ const lineOfStatus = ({ severity, part, kind, says, next }: StatusLine, at: numb
 });
 
 /** The commands whose checks these are; what another one has kept in a plan is made anew by the first. */
-const checking = /^(up|plan install|node add|node replace \S+)$/;
+const checking = /^(up|plan install|node add|node replace( \S+)?|recover)$/;
 
 function lineOfCheck(failed: FailedCheck, run: RunView, rackFile = ''): Line {
   const { check, machine, says, hint = '', override, isFinal = false } = failed;
-  const verb = verbOf(run.command);
-  const command = (checking.test(verb) ? verb : 'up').split(' ');
+  // With all that it was told, so that a second check is overridden beside the first.
+  const command = (checking.test(verbOf(run.command)) ? askingAgain(run.command) : undefined) ?? ['up', rackFile];
   const which = machine === undefined ? check : `${check}@${machine}`;
   return {
     id: `check/${which}`,
     verdict: override === undefined ? 'failed' : 'overridden',
     cells: [check, machine === undefined ? says : `${machine}: ${says}`, override ?? hint],
     ...(machine === undefined ? {} : { machine }),
-    ...(override === undefined && !isFinal ? { override: [...command, rackFile, '--override', `${which}=`] } : {}),
+    ...(override === undefined && !isFinal ? { override: [...command, '--override', `${which}=`] } : {}),
   };
 }
 

@@ -4,10 +4,12 @@ import type { Page, PageRow } from '../page.ts';
 const everywhere: readonly (readonly [key: string, does: string])[] = [
   ['enter', 'open what the cursor stands on, or go on from there'],
   ['d', 'describe the machine that the cursor stands on'],
-  ['esc', 'back'],
+  ['esc', 'show all rows again, take the marks off, go back'],
+  ['j k g G', 'down, up, to the first row, to the last one'],
   ['/', 'show only the rows that have a text in them'],
   ['s', 'sort by the next column'],
   ['space', 'mark a machine; an action that can is for all that are marked'],
+  ['*', 'mark all machines that are shown'],
   [':', 'a page or a command by its name, such as :storage or :backup etcd'],
   ['?', 'this help'],
   ['q', 'leave; what is under way goes on'],

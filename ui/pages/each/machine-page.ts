@@ -1,42 +1,84 @@
+import { explainStall } from '../../../core/boots/explain-stall.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { describeMachine } from '../../answers/describe-machine.ts';
 import { isActive, type StepView } from '../../run/run-view.ts';
 import { renderTimeOfDay } from '../../text/timestamp.ts';
-import type { Page, PageRow } from '../page.ts';
+import { type Page, type PageRow, textOf } from '../page.ts';
+import { caveatOf, isUnderWay, type Listed, type RackFacts, type Reading } from '../rack-facts.ts';
+import { checkRows } from './checks-page.ts';
 import { renderSpan } from './run-page.ts';
 
-/** All that is known of one machine: what is done on it, what it is, and how it booted. */
+/** The journal of a machine is as long as its life. */
+const latestEntries = 10;
+
+/** All that is known of one machine, which is named as in the rack file, or by a MAC address when it is a stranger. */
 export const machinePage: Page = {
   name: 'machine',
-  about: 'one machine: its steps, its hardware, its disks, how it booted',
-  content: ({ run, machines }, { machine = '' }, now, look) => {
-    const report = machines.value?.find(({ name, identity }) => name === machine || identity === machine);
-    const steps = run.steps.filter((step) => step.machine === machine);
-    const boot = [...run.boots.values()].find((one) => one.machine === machine);
-    const lines = [
-      ...section(
-        'Steps of the last run',
-        steps.map((step) => stepLine(step, now)),
-      ),
-      ...(report === undefined ? [] : ['', ...describeMachine(report, look)]),
-      ...section(
-        'Last boot',
-        boot?.moments.map(({ at, says }) => `${renderTimeOfDay(at)}  ${says}`),
-      ),
-    ];
-    return {
-      rows: lines.map((text, at): PageRow => ({ id: String(at), cells: [text], machine })),
-      empty: `Nothing is known of ${machine} yet.`,
+  about: 'one machine: its steps, checks, hardware, disks, storage, boot, journal, and last its kernel',
+  content: (facts, { machine = '' }, now, look) => {
+    const { run, machines, places, kernel } = facts;
+    const report = machines.value?.find(({ name, macs }) => name === machine || macs.some((mac) => mac === machine));
+    const isStranger = machine.includes(':');
+    const name = report?.name ?? machine;
+    const steps = run.steps.filter((step) => step.machine === name);
+    const sections = {
+      'Steps of the last run': steps.map((step) => stepLine(step, isUnderWay(facts), now)),
+      Checks: checkRows(facts, name).map(({ cells }) => lineOf(cells.map(textOf))),
+      'What it is':
+        report === undefined
+          ? [machines.problem ?? (machines.value === undefined ? 'Asking.' : 'It has not answered so far.')]
+          : describeMachine(report, look),
+      Storage: linesAbout(name, facts.storage),
+      'Last boot': bootLines(machine, facts, now),
+      'Journal, the latest first': linesAbout(name, facts.journal).slice(0, latestEntries),
+      'Kernel log, as it comes': [
+        ...(kernel.value ?? []).map(kernelLine),
+        ...(kernel.problem === undefined ? [] : [kernel.problem]),
+      ],
     };
+    const subject = isStranger && report?.name === undefined ? { stranger: machine } : { machine: name };
+    const rows = Object.entries(sections).flatMap(([title, lines]) =>
+      (lines.length === 0 ? [] : ['', `${title}:`, ...lines.map((line) => `  ${line}`)]).map(
+        // What comes and goes in one section does not move the cursor in another.
+        (text, at): PageRow => ({
+          id: `${title}/${at}`,
+          cells: [at === 1 ? { text, tone: 'loud' } : text],
+          ...subject,
+        }),
+      ),
+    );
+    return { rows: rows.slice(1), empty: '', caveat: caveatOf(places, machines, facts.checks, facts.storage) };
   },
 };
 
-const section = (title: string, lines: readonly string[] = []): readonly string[] =>
-  lines.length === 0 ? [] : ['', `${title}:`, ...lines.map((line) => `  ${line}`)];
+const lineOf = (cells: readonly string[]): string => cells.filter((cell) => cell !== '').join('  ');
 
-function stepLine(step: StepView, now: Millis): string {
+/** Facility, priority and date would take more than half of a small terminal; Talos calls all that it says a warning. */
+const kernelLine = (line: string): string =>
+  line.replace(
+    /^\s*\w+: +(?:(emerg|alert|crit|err)|\w+): \[[\d-]+T([\d:]{8})[^\]]*\]:/,
+    (_, bad: string | undefined, time: string) => (bad === undefined ? time : `${time} ${bad}:`),
+  );
+
+const linesAbout = (name: string, { value }: Reading<Listed>): readonly string[] =>
+  (value?.rows ?? []).filter(({ machines }) => machines.includes(name)).map(({ cells }) => lineOf(cells));
+
+function stepLine(step: StepView, isRunning: boolean, now: Millis): string {
   const { title, status, reason, fault } = step;
+  if (isActive(step) && !isRunning) return `${title}: not finished when the run ended`;
   const span = isActive(step) ? ` for ${renderSpan(step, now)}` : '';
   const why = fault?.title ?? (status === 'done' ? undefined : reason);
   return `${title}: ${status}${span}${why === undefined ? '' : `: ${why}`}`;
+}
+
+function bootLines(wanted: string, facts: RackFacts, now: Millis): readonly string[] {
+  const among = (all: RackFacts['run']['boots'] | undefined) =>
+    [...(all?.values() ?? [])].findLast(({ machine, mac }) => machine === wanted || mac === wanted);
+  const seen = among(facts.run.boots);
+  const moments = (seen ?? among(facts.boots.value))?.moments ?? [];
+  const stall = seen !== undefined && isUnderWay(facts) ? explainStall(seen, now) : undefined;
+  return [
+    ...moments.map(({ at, says }) => `${at.slice(0, 10)} ${renderTimeOfDay(at)}  ${says}`),
+    ...(stall === undefined ? [] : [`It stands still: ${stall.cause}`, stall.remedy]),
+  ];
 }

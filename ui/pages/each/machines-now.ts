@@ -71,11 +71,12 @@ function nowOf(known: Known, facts: RackFacts) {
   const { view, report, steps } = known;
   const active = facts.isAtWork ? steps.find(isActive) : undefined;
   const silence = report === undefined ? facts.machines.problem : report.talos?.unmetConditions[0];
+  const locked = report?.locked === undefined ? undefined : `locked: ${report.locked}`;
   return {
     report,
     address: report?.address ?? view?.address ?? '',
     state: stateNow(known, active !== undefined, facts),
-    does: active?.reason ?? active?.title ?? report?.held ?? silence ?? '',
+    does: active?.reason ?? active?.title ?? report?.held ?? locked ?? silence ?? '',
   };
 }
 

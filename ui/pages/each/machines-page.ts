@@ -1,6 +1,7 @@
 import { renderAge, renderMebibytes } from '../../answers/machine-table.ts';
 import { renderBytes } from '../../text/render-bytes.ts';
 import type { Page, PageRow } from '../page.ts';
+import { caveatOf } from '../rack-facts.ts';
 import { type MachineNow, machinesNow, subjectOf } from './machines-now.ts';
 
 /** Every machine of the rack file, and whoever else was seen. */
@@ -10,8 +11,14 @@ export const machinesPage: Page = {
   about: 'what each machine is and does',
   content: (facts, _, __, { isUtf8 }) => ({
     heads: ['  MACHINE', 'STATE', 'ADDRESS', 'DOES', 'TALOS', 'MEMORY', 'DISKS', 'SEEN', 'PRODUCT'],
+    spare: ['PRODUCT', 'SEEN', 'DISKS', 'MEMORY', 'TALOS', 'ADDRESS'],
+    told: 'DOES',
+    caveat: caveatOf(facts.places, facts.machines),
     rows: machinesNow(facts).map((machine) => rowOf(machine, isUtf8)),
-    empty: facts.places.problem ?? facts.machines.problem ?? 'No machine was seen so far.',
+    empty:
+      facts.places.problem ??
+      facts.machines.problem ??
+      (facts.machines.value === undefined ? 'Asking.' : 'No machine was seen so far.'),
   }),
 };
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../core/values/millis.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
+import { textOf } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
-import { textOf } from '../visible-rows.ts';
 import { racksPage } from './racks-page.ts';
 
 const show = (more: Partial<RackFacts>) => {

@@ -1,5 +1,5 @@
 import type { Page, PageContent, PageRow } from '../page.ts';
-import type { KnownRack, RackFacts } from '../rack-facts.ts';
+import { caveatOf, type KnownRack, type RackFacts } from '../rack-facts.ts';
 import { type MachineNow, machinesNow, subjectOf } from './machines-now.ts';
 
 /** The machines as they stand in their racks, then the other racks of this person; for somebody who has none yet, how to begin. */
@@ -28,6 +28,8 @@ function standing(facts: RackFacts, isUtf8: boolean): PageContent {
   const others = (facts.racks.value ?? []).filter(({ name }) => name !== facts.rack);
   return {
     heads: [...(isPlaced ? ['RACK', 'UNIT'] : []), '  MACHINE', 'STATE', ...(isCabled ? ['SWITCH PORT'] : []), 'DOES'],
+    told: 'DOES',
+    caveat: caveatOf(facts.places, facts.machines),
     rows: [
       ...(isPlaced ? machines.toSorted(comparePlaces) : machines).map((machine) =>
         rowOf(machine, { isPlaced, isCabled, isUtf8 }),
@@ -40,7 +42,9 @@ function standing(facts: RackFacts, isUtf8: boolean): PageContent {
         };
       }),
     ],
-    empty: facts.places.problem ?? 'The rack file names no machine, and none was seen so far.',
+    empty:
+      facts.places.problem ??
+      (facts.machines.value === undefined ? 'Asking.' : 'The rack file names no machine, and none was seen so far.'),
   };
 }
 

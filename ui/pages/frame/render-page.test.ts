@@ -13,9 +13,13 @@ import { renderPage } from './render-page.ts';
 const look = { isUtf8: true, hasColour: true };
 const textOf = (row: Row) => row.map(({ text }) => text).join('');
 
-function show(page: PageName, facts: RackFacts, { columns = 80, rows = 24, isUtf8 = true, cursor = '' } = {}) {
-  const browser = openBrowser(page);
-  const place = { ...browser.place, cursor, machine: page === 'machine' ? 'cp-1' : '' };
+function show(
+  page: PageName,
+  facts: RackFacts,
+  { columns = 80, rows = 24, isUtf8 = true, cursor = '', more = {} } = {},
+) {
+  const browser = { ...openBrowser(page), ...more };
+  const place = { ...browser.place, cursor, ...(page === 'machine' ? { machine: 'cp-1' } : {}) };
   return renderPage({ ...browser, place }, facts, { columns, rows }, millis(0), { ...look, isUtf8 }).map(textOf);
 }
 
@@ -49,6 +53,81 @@ describe('a frame', () => {
         .join('\n')
         .replaceAll(/\s+/g, ' '),
     ).toContain(says);
+  });
+
+  it('leaves out whole columns on a narrow terminal, the least needed first', () => {
+    const value = [
+      sampleMachine('cp-1', {
+        held: 'two machines answer as cp-1, and neither is touched',
+        system: { product: 'R660' },
+      }),
+    ];
+    const headsAt = (columns: number) =>
+      show('machines', { ...sampleFacts, machines: { value } }, { columns })[2]
+        ?.trim()
+        .split(/ +/);
+    expect(headsAt(80)).toEqual(['MACHINE', 'STATE', 'ADDRESS', 'DOES']);
+    expect(headsAt(200)).toContain('PRODUCT');
+  });
+
+  it('keeps the cursor in sight among rows of two lines, and tells where it is', () => {
+    const reason = 'pvc-0f3a9c1e on node-7 is not whole yet: the copy on node-8 is SyncTarget(42.10%)';
+    const run = viewAfter(
+      { type: 'run.started', command: 'rackwright upgrade', rack: 'rack-7', machines: [] },
+      ...Array.from({ length: 30 }, (_, at) => ({
+        type: 'step.waiting' as const,
+        step: `upgrade/n${at}`,
+        title: 'Upgrade it to Talos v1.13.9, and wait',
+        machine: `n${at}`,
+        reason,
+      })),
+    );
+    for (const at of [0, 15, 29]) {
+      const text = show('run', { ...sampleFacts, run, isAtWork: true }, { cursor: `n${at}` }).join('\n');
+      expect(text).toMatch(new RegExp(`\\n> . n${at} .*\\n +pvc-0f3a9c1e[^]*42\\.10%[^]*\\n${at + 1}/30 `));
+    }
+  });
+
+  it('shows all of a command line before Enter begins it, however long it is', () => {
+    const words = ['power', 'off', ...Array.from({ length: 60 }, (_, at) => `node-${at}`), 'my rack.yaml'];
+    const lines = show('machines', sampleFacts, { more: { proposal: { words } } });
+    expect(lines).toHaveLength(23);
+    expect(lines.join(' ')).toContain(`rackwright ${words.slice(0, -1).join(' ')} 'my rack.yaml' enter begins it`);
+  });
+
+  it('does not let what was well once pass for the present', () => {
+    const problem = 'the keys cannot be read';
+    const listed = { value: { heads: ['NAME'], rows: [] }, problem };
+    const facts = {
+      ...sampleFacts,
+      machines: { ...sampleFacts.machines, problem },
+      ...{ checks: { value: [], problem }, storage: listed, platform: listed, journal: listed },
+    };
+    for (const page of ['racks', 'machines', 'machine', 'checks', 'storage', 'platform', 'journal'] as const)
+      expect(show(page, facts)[2], page).toMatch(/^Out of date.*the keys cannot be read/);
+  });
+
+  it('counts what is unsafe in its title, however much the run has to say', () => {
+    const run = viewAfter(
+      { type: 'run.started', command: 'rackwright up', rack: 'rack-7', machines: [] },
+      { type: 'run.finished', outcome: 'all is well '.repeat(20), exitCode: 0 },
+    );
+    const checks = { value: [{ severity: 'critical', part: 'etcd', kind: 'lost', says: 'No majority.' }] } as const;
+    expect(show('run', { ...sampleFacts, run, checks })[0]).toMatch(/4: 1 to look at$/);
+  });
+
+  it.each([true, false])('keeps its columns under names of double width; UTF-8: %s', (isUtf8) => {
+    const value = [sampleMachine('cp-1'), sampleMachine('東京-1')];
+    const [one, other] = show('machines', { ...sampleFacts, machines: { value } }, { isUtf8 })
+      .slice(3, 5)
+      .map((line) => lengthOf(line.slice(0, line.indexOf('ready'))));
+    expect(other).toBe(one);
+  });
+
+  it('says which machines are locked, and why', () => {
+    const facts = { ...sampleFacts, machines: { value: [sampleMachine('cp-1', { locked: 'bad fan' })] } };
+    expect(show('machines', facts).join('\n')).toContain('locked: bad fan');
+    expect(show('machine', facts).join('\n')).toMatch(/Locked: +bad fan/);
   });
 
   it('says the state of a machine in a word, and lets no name steer the terminal', () => {

@@ -1,20 +1,22 @@
-import { type Millis, millis, minutes, renderDuration } from '../../../core/values/millis.ts';
-import { parseTimestamp } from '../../../core/values/timestamp.ts';
-import { remainingTime } from '../../run/remaining-time.ts';
-import type { RunView } from '../../run/run-view.ts';
-import { verbOf } from '../../run/verb-of.ts';
+import type { Millis } from '../../../core/values/millis.ts';
 import { cutRow, type Row, type Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
+import { wrapText } from '../../text/fit-text.ts';
 import type { Look } from '../../text/look.ts';
 import { printable } from '../../text/printable.ts';
 import { allPages } from '../all-pages.ts';
 import type { Browser } from '../browser.ts';
 import type { RackFacts } from '../rack-facts.ts';
-import { contentAt } from '../visible-rows.ts';
-import { detailRows, renderRows } from './render-rows.ts';
+import { contentAt, cursorIn } from '../visible-rows.ts';
+import { lastRows } from './last-rows.ts';
+import { renderRows } from './render-rows.ts';
+import { titleRow } from './title-row.ts';
 
+/** Below the rows, for what was cut. */
+const detailRows = 3;
 /** Title, pages and heads above the rows; the last line below them. */
 const frameRows = 4 + detailRows;
+const mostCaveatRows = 2;
 
 export const rowsOnPage = ({ rows }: ScreenSize): number => Math.max(1, rows - 1 - frameRows);
 
@@ -30,53 +32,42 @@ interface FrameSize extends ScreenSize {
  * Only the rows that fit are drawn, however many there are. `now` is in milliseconds since 1970.
  */
 export function renderPage(browser: Browser, facts: RackFacts, size: FrameSize, now: Millis, look: Look): Row[] {
-  const content = contentAt(browser.place, facts, now, look);
+  const { place } = browser;
+  const content = contentAt(place, facts, now, look);
   const { columns, isShort = false, isStill = false } = size;
-  const room = isShort ? Math.min(rowsOnPage(size), Math.max(1, content.rows.length)) : rowsOnPage(size);
-  const rows = [
-    titleRow(browser, facts, now),
+  const caveat = (content.caveat === undefined ? [] : wrapText(content.caveat, columns - 1))
+    .slice(0, Math.min(mostCaveatRows, rowsOnPage(size) - 1))
+    .map((text): Row => [{ text, tone: 'bad' }]);
+  const room = rowsOnPage(size) - caveat.length;
+  const { head, body, isPart, details } = renderRows(content, browser, { rows: room, columns }, look);
+  const above = [
+    titleRow(place, facts, columns, now, look),
     ...(isStill ? [] : [pagesRow(browser)]),
-    ...renderRows(content, browser, { rows: room, columns }, look),
-    ...(isStill ? [] : [lastRow(browser, facts, isShort ? 'Ctrl-C ends the run' : 'q leaves')]),
+    ...caveat,
+    head,
+    ...(isShort ? body : filled(body, room)),
+    ...filled(details, detailRows),
   ];
-  return rows.map((row) =>
+  const cursor = cursorIn(content.rows, place);
+  const position = isPart ? `${cursor + 1}/${content.rows.length}` : '';
+  const foot = { row: content.rows[cursor], position, columns, end: isShort ? 'Ctrl-C ends the run' : 'q leaves' };
+  const last = isStill ? [] : fitted(lastRows(browser, facts, foot), above.length);
+  return [...above.slice(0, above.length + 1 - last.length), ...last].map((row) =>
     cutRow(
       row.map((one) => ({ ...one, text: printable(one.text, look) })),
-      size.columns - 1,
+      columns - 1,
       look,
     ),
   );
 }
 
-function titleRow({ place }: Browser, facts: RackFacts, now: Millis): Row {
-  const { run, isAtWork, rack = 'no rack chosen' } = facts;
-  const troubles = (facts.checks.value ?? []).filter(
-    ({ severity }) => severity === 'critical' || severity === 'warning',
-  );
-  return [
-    { text: rack, tone: 'loud' },
-    { text: place.machine === undefined ? '' : ` › ${place.machine}` },
-    { text: `   ${runWords(run, isAtWork, now)}`, tone: isAtWork ? 'busy' : 'quiet' },
-    ...(troubles.length === 0 ? [] : [{ text: `   4: ${troubles.length} to look at`, tone: 'bad' as const }]),
-  ];
-}
+const filled = (rows: readonly Row[], count: number): Row[] => Array.from({ length: count }, (_, at) => rows[at] ?? []);
 
-function runWords(run: RunView, isAtWork: boolean, now: Millis): string {
-  const { command, steps, outcome, startedAt } = run;
-  if (!isAtWork) return outcome === undefined ? 'nobody is at work' : `${verbOf(command)} has ended: ${outcome.text}`;
-  const done =
-    steps.length === 0 ? '' : `: ${steps.filter(({ status }) => status === 'done').length} of ${steps.length} steps`;
-  const begun = startedAt === undefined ? undefined : parseTimestamp(startedAt);
-  const span = begun === undefined ? '' : ` in ${renderDuration(millis(now - begun))}`;
-  const left = remainingTime(run, now);
-  const rest = left === undefined ? '' : `, about ${Math.ceil(left / minutes(1))} min left`;
-  return `${verbOf(command)}${done}${span}${rest}${holdWords(run)}`;
-}
-
-function holdWords({ interrupted, paused }: RunView): string {
-  if (interrupted !== undefined) return `   leaving: waiting for ${interrupted.length} in flight`;
-  return paused === undefined ? '' : `   paused: ${paused}`;
-}
+/** What is longer than the whole screen loses its middle, and says so. */
+const fitted = (rows: readonly Row[], most: number): readonly Row[] =>
+  rows.length <= most
+    ? rows
+    : [...rows.slice(0, most - 2), [{ text: `and ${rows.length - most + 1} more lines` }], ...rows.slice(-1)];
 
 const pagesRow = ({ place }: Browser): Row =>
   allPages.flatMap(({ key, name }): Segment[] => {
@@ -84,16 +75,3 @@ const pagesRow = ({ place }: Browser): Row =>
     const isHere = name === place.page;
     return [{ text: isHere ? `[${key} ${name}] ` : `${key} ${name} `, tone: isHere ? 'loud' : 'quiet' }];
   });
-
-function lastRow({ typing, proposal, word, place }: Browser, { isReadOnly }: RackFacts, end: string): Row {
-  if (typing !== undefined) return [{ text: `${typing.what === 'filter' ? '/' : ':'}${typing.text}_` }];
-  if (proposal !== undefined)
-    return [
-      { text: `rackwright ${proposal.words.join(' ')}`, tone: 'loud' },
-      { text: `   enter begins it, any other key does not` },
-    ];
-  if (word !== undefined) return [{ text: word, tone: 'loud' }];
-  const filter = place.filter === '' ? '' : `only rows with ${place.filter}; esc shows all   `;
-  const actions = isReadOnly ? '' : 'letters act   ';
-  return [{ text: `${filter}enter opens   / filter   : command   ${actions}? keys   ${end}`, tone: 'quiet' }];
-}

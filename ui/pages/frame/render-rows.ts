@@ -1,81 +1,89 @@
-import type { Tone } from '../../run/machine-state.ts';
 import type { Row, Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
 import { fitText, lengthOf, wrapText } from '../../text/fit-text.ts';
 import type { Look } from '../../text/look.ts';
+import { printable } from '../../text/printable.ts';
 import type { Browser } from '../browser.ts';
-import type { Cell, PageContent, PageRow } from '../page.ts';
-import { cursorIn, textOf } from '../visible-rows.ts';
+import { type Cell, type PageContent, type PageRow, textOf } from '../page.ts';
+import { cursorIn } from '../visible-rows.ts';
+import { type Fitted, fitColumns, gap, shortest } from './fit-columns.ts';
 
-/** What is shorter is no sentence: it is not cut, and where it has no room a wider terminal shows it. */
-const shortest = 20;
+const indent = ' '.repeat(6);
+const between = ' '.repeat(gap);
 
-/** Below the rows, for what was cut. */
-export const detailRows = 3;
+export interface Table {
+  readonly head: Row;
+  /** No more than there is room for, around the cursor. */
+  readonly body: readonly Row[];
+  /** Some rows are out of sight. */
+  readonly isPart: boolean;
+  /** Whole what had to be cut or left out of the row that the cursor stands on. */
+  readonly details: readonly Row[];
+}
 
-/**
- * The heads and as many rows as there is room for, around the cursor; then blank rows, and whole what the columns had to cut of
- * the row that the cursor stands on.
- */
 export function renderRows(
-  { heads, rows, empty }: PageContent,
+  content: PageContent,
   browser: Browser,
   { rows: room, columns }: ScreenSize,
   look: Look,
-): Row[] {
+): Table {
+  const { heads, rows, empty } = content;
+  const { sortBy } = browser.place;
+  const fitted: Fitted =
+    heads === undefined ? { shown: [{ column: 0, width: columns }] } : fitColumns(content, columns, sortBy);
+  const named = (heads ?? []).map(
+    (name, column): Cell => ({ text: column === sortBy ? `${name}*` : name, tone: 'quiet' }),
+  );
+  const head = [{ text: between }, ...segmentsOf(named, fitted, false, look)];
   const cursor = cursorIn(rows, browser.place);
-  const first = Math.max(0, Math.min(cursor - Math.floor(room / 2), rows.length - room));
-  const shown = rows.slice(first, first + room);
-  const whole = (heads ?? []).map((head, column) =>
-    rows.reduce((widest, { cells }) => Math.max(widest, lengthOf(textOf(cells[column]))), lengthOf(head) + 1),
-  );
-  const widths = fitWidths(whole, columns);
-  const sorted = browser.place.sortBy;
-  const head: Row = (heads ?? []).map((name, column, all) => {
-    const text = column === sorted ? `${name}*` : name;
-    const width = column === all.length - 1 ? lengthOf(text) : (widths[column] ?? 0);
-    return { text: `${column === 0 ? '  ' : ''}${fitText(text, width, look)}  `, tone: 'quiet' };
-  });
-  const body =
-    rows.length === 0
-      ? [[{ text: `  ${empty}` }]]
-      : shown.map((row, at) => rowOf(row, first + at === cursor, browser, widths, look));
-  const blank = Array.from({ length: room - body.length }, (): Row => []);
-  return [head, ...body, ...blank, ...detailsOf(rows[cursor], heads ?? [], widths, columns)];
+  const here = rows[cursor];
+  if (here === undefined) {
+    const body = wrapText(empty, columns - 1, between).map((text) => [{ text }]);
+    return { head, body: body.slice(0, room), isPart: false, details: [] };
+  }
+  const heightOf = (row: PageRow | undefined) => (row === undefined ? room + 1 : belowOf(row, fitted) === '' ? 1 : 2);
+  let [first, last, height] = [cursor, cursor, heightOf(here)];
+  while (height + heightOf(rows[first - 1]) <= room / 2 + 1) height += heightOf(rows[--first]);
+  while (height + heightOf(rows[last + 1]) <= room) height += heightOf(rows[++last]);
+  while (height + heightOf(rows[first - 1]) <= room) height += heightOf(rows[--first]);
+  const body = rows.slice(first, last + 1).flatMap((row) => linesOf(row, row === here, browser, fitted, look));
+  const isPart = last - first + 1 < rows.length;
+  return { head, body: body.slice(0, room), isPart, details: detailsOf(here, fitted, columns) };
 }
 
-/** A sentence in one column must not push the next ones out of sight: where there is no room for all, the widest are cut first. */
-function fitWidths(whole: readonly number[], columns: number): readonly number[] {
-  let most = Math.max(shortest, ...whole);
-  const cut = () => whole.map((width) => Math.min(most, width));
-  while (most > shortest && cut().reduce((sum, width) => sum + width + 2, 2) > columns) most -= 1;
-  return cut();
+const belowOf = ({ cells }: PageRow, { below }: Fitted): string => (below === undefined ? '' : textOf(cells[below]));
+
+function linesOf(row: PageRow, isHere: boolean, { marked, place }: Browser, fitted: Fitted, look: Look): Row[] {
+  const isMarked = place.machine === undefined && row.machine !== undefined && marked.has(row.machine);
+  const pointer: Segment = { text: `${isHere ? '>' : ' '}${isMarked ? '*' : ' '}`, tone: 'loud' };
+  const line = [pointer, ...segmentsOf(row.cells, fitted, isHere, look)];
+  const text = belowOf(row, fitted);
+  return text === '' ? [line] : [line, [{ text: indent + text, ...toneOf(row.cells[fitted.below ?? 0], isHere) }]];
 }
 
-function rowOf(row: PageRow, isHere: boolean, { marked }: Browser, widths: readonly number[], look: Look): Row {
-  const isMarked = row.machine !== undefined && marked.has(row.machine);
-  const pointer = `${isHere ? '>' : ' '}${isMarked ? '*' : ' '}`;
-  const cells = row.cells.map((cell: Cell, column): Segment => {
-    const tone: Tone | undefined = (typeof cell === 'object' ? cell.tone : undefined) ?? (isHere ? 'loud' : undefined);
-    const width = column === row.cells.length - 1 ? undefined : widths[column];
-    const text = width === undefined ? textOf(cell) : `${fitText(textOf(cell), width, look)}  `;
-    return { text, ...(tone === undefined ? {} : { tone }) };
-  });
-  return [{ text: pointer, tone: 'loud' }, ...cells];
-}
+const toneOf = (cell: Cell | undefined, isHere: boolean): Pick<Segment, 'tone'> => {
+  const tone = (typeof cell === 'object' ? cell.tone : undefined) ?? (isHere ? 'loud' : undefined);
+  return tone === undefined ? {} : { tone };
+};
 
-function detailsOf(row: PageRow | undefined, heads: readonly string[], widths: readonly number[], columns: number) {
-  let begin = 2;
-  const cut = (row?.cells ?? []).flatMap((cell, column) => {
-    const text = textOf(cell);
-    const width = widths[column] ?? 0;
-    const isLast = column === heads.length - 1;
-    const isWhole = (isLast || lengthOf(text) <= width) && begin + lengthOf(text) < columns;
-    begin += width + 2;
-    return isWhole || lengthOf(text) < shortest ? [] : [text];
+/** What cannot be printed is replaced first: its stand-in may have another width. */
+const segmentsOf = (cells: readonly Cell[], { shown }: Fitted, isHere: boolean, look: Look): Segment[] =>
+  shown.map(({ column, width }, at) => {
+    const text = printable(textOf(cells[column]), look);
+    const isLast = at === shown.length - 1;
+    return { text: isLast ? text : fitText(text, width, look) + between, ...toneOf(cells[column], isHere) };
   });
-  const lines = cut.flatMap((text) => wrapText(text, columns - 1, '  ')).slice(0, detailRows);
-  return [...lines, ...Array.from({ length: detailRows - lines.length }, () => '')].map(
-    (text): Row => (text === '' ? [] : [{ text, tone: 'quiet' }]),
-  );
+
+function detailsOf({ cells }: PageRow, { shown, below }: Fitted, columns: number): Row[] {
+  const roomOf = new Map(below === undefined ? [] : [[below, columns - 1 - indent.length]]);
+  let left = columns - 1 - gap;
+  for (const [at, { column, width }] of shown.entries()) {
+    roomOf.set(column, at === shown.length - 1 ? left : Math.min(left, width));
+    left -= width + gap;
+  }
+  return cells
+    .map(textOf)
+    .filter((text, column) => lengthOf(text) >= shortest && lengthOf(text) > (roomOf.get(column) ?? 0))
+    .flatMap((text) => wrapText(text, columns - 1, between))
+    .map((text) => [{ text, tone: 'quiet' }]);
 }

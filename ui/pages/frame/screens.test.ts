@@ -5,8 +5,8 @@ import { millis, minutes } from '../../../core/values/millis.ts';
 import { foldView } from '../../run/fold-view.ts';
 import { emptyView, type RunView } from '../../run/run-view.ts';
 import { macOf, stamp } from '../../testing/sample-run.ts';
-import { openBrowser } from '../browser.ts';
-import type { PageName } from '../page.ts';
+import { allPages } from '../all-pages.ts';
+import { goTo, openBrowser } from '../browser.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { renderPage } from './render-page.ts';
@@ -36,6 +36,7 @@ const run: RunView = [
     rack: 'rack-7',
     machines: names.map((name) => ({ name, role: role(name) })),
   }),
+  stamp({ type: 'boot.listening', interface: 'eth1', address: '10.0.0.1', services: ['proxyDhcp'] }),
   stamp({ type: 'plan.proposed', plan }),
   stamp({ type: 'plan.approved', plan: plan.digest }),
   stamp({ type: 'step.started', ...step('cp-1') }, 1),
@@ -54,7 +55,25 @@ const run: RunView = [
     { type: 'boot.decided', mac: macOf(9), firmware: 'uefi-http', decision: 'held: it is not in the rack file' },
     260,
   ),
+  stamp(
+    {
+      ...{ type: 'boot.asked', mac: macOf(9), service: 'dhcp', message: 'discover' },
+      ...{ firmware: 'uefi-http', architecture: 'amd64', isAnswered: false },
+    },
+    415,
+  ),
 ].reduce(foldView, emptyView);
+
+const listed = (heads: readonly string[], ...rows: readonly (readonly string[])[]) => ({
+  value: {
+    heads,
+    rows: rows.map((cells) => ({
+      id: cells.join(),
+      cells,
+      machines: names.filter((name) => cells[2]?.includes(name)),
+    })),
+  },
+});
 
 const facts: RackFacts = {
   ...sampleFacts,
@@ -73,6 +92,30 @@ const facts: RackFacts = {
       }),
     ),
   },
+  storage: listed(
+    ['WHAT', 'NAME', 'NODE', 'STATE', 'SEES', 'SEEN BY', 'TROUBLE'],
+    [
+      'volume',
+      'pvc-0f3a9c1e',
+      'cp-1',
+      'SyncTarget(42%), 110 MB/s, done in 3m10s',
+      'node-1 SyncTarget',
+      'node-1 SyncSource',
+      'the copy on cp-1 is SyncTarget(42%)',
+    ],
+    ['pool', 'data', 'node-1', '2.1 TB of 3.84 TB left', '', '', ''],
+    ['node', 'node-1', 'node-1', 'ONLINE', '', '', ''],
+  ),
+  platform: listed(
+    ['LAYER', 'STATE', 'SAYS'],
+    ['cilium', 'ready', ''],
+    ['piraeus', 'waiting', 'waits for cert-manager'],
+  ),
+  journal: listed(
+    ['ENTRY', 'AT', 'WHAT'],
+    ['72', '2026-09-11T10:04:01.000Z', 'upgrade/node-1 starts'],
+    ['71', '2026-09-11T10:04:00.000Z', 'upgrade/cp-1 is seen to be done'],
+  ),
   gates: {
     value: [
       {
@@ -96,7 +139,7 @@ const facts: RackFacts = {
   },
 };
 
-const pages = ['racks', 'machines', 'run', 'checks', 'help'] as const satisfies readonly PageName[];
+const pages = allPages.map(({ name }) => name);
 const sizes = [
   { columns: 80, rows: 24 },
   { columns: 200, rows: 50 },
@@ -106,7 +149,13 @@ it.each(sizes.flatMap((size) => pages.map((page) => ({ page, ...size }))))(
   'the picture of the page $page in docs/screens is what it looks like on $columns columns',
   async ({ page, ...size }) => {
     const at = millis(Date.UTC(2026, 8, 11, 10, 7, 0));
-    const rows = renderPage(openBrowser(page), facts, size, at, { isUtf8: true, hasColour: false });
+    const rows = renderPage(
+      page === 'machine' ? goTo(openBrowser('run'), { page, machine: 'node-1' }) : openBrowser(page),
+      facts,
+      size,
+      at,
+      { isUtf8: true, hasColour: false },
+    );
     const picture = rows
       .map((row) =>
         row

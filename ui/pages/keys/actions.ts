@@ -16,18 +16,18 @@ export interface Action {
   readonly title: string;
   /**
    * `rack`: for the whole rack. `machine`: one at a time. `many`: all that are marked. `stranger`: one that the rack file does not have.
-   * `override`: what the cursor stands on, and what can be overridden.
+   * `override`: what the cursor stands on, and what can be overridden. `retry`: likewise, what has failed.
    */
-  readonly takes: 'rack' | 'machine' | 'many' | 'stranger' | 'override';
+  readonly takes: 'rack' | 'machine' | 'many' | 'stranger' | 'override' | 'retry';
   /** What comes behind `rackwright`. */
   readonly words: (target: Target) => readonly string[];
-  /** It changes nothing: whoever only looks on has it, too. */
+  /** It changes nothing: it is begun at once, and whoever only looks on has it, too. */
   readonly onlyReads?: true;
-  /** The command wants a reason, with which its last word goes on: its line is opened for typing. */
+  /** The command wants a reason, with which its last word goes on: that is asked for. */
   readonly wantsReason?: true;
 }
 
-const machinePages = ['racks', 'machines', 'machine', 'run', 'boot'] as const satisfies readonly PageName[];
+const machinePages = ['racks', 'machines', 'machine', 'run', 'storage', 'boot'] as const satisfies readonly PageName[];
 const rackPages = ['racks', 'machines', 'run', 'checks'] as const satisfies readonly PageName[];
 
 type Told = Pick<Action, 'on' | 'takes' | 'words'>;
@@ -46,12 +46,15 @@ const forMachine = (...words: readonly string[]): Told => ({
   words: ({ machines, rackFile }) => [...words, ...machines, rackFile],
 });
 
+/** `power on cp-2 cp-3 rack.yaml` */
+const forEach = (...words: readonly string[]): Told => ({ ...forMachine(...words), takes: 'many' });
+
 /** Changes nothing, whatever it is for. */
 const reading = (told: Told): Told & Pick<Action, 'onlyReads'> => ({ ...told, onlyReads: true });
 
 /** `upgrade rack.yaml --machine cp-2 --machine cp-3` */
 const forMany = (...words: readonly string[]): Told => ({
-  on: ['racks', 'machines', 'machine'],
+  on: ['racks', 'machines', 'machine', 'run'],
   takes: 'many',
   words: ({ machines, rackFile }) => [...words, rackFile, ...machines.flatMap((name) => ['--machine', name])],
 });
@@ -84,19 +87,21 @@ export const actions: readonly Action[] = [
     words: ({ machines, rackFile }) => ['describe', 'machine', ...machines, rackFile, '-o', 'yaml'],
     onlyReads: true,
   },
-  { key: 'L', title: 'lock it: no operation touches it', ...forReason('lock') },
+  { key: 'L', title: 'hold it: no operation touches it until it is unlocked', ...forReason('lock') },
   { key: 'K', title: 'unlock it', ...forMachine('unlock') },
   { key: 'P', title: 'replace it: it is dead, and another one has its place', ...forMachine('node', 'replace') },
   { key: 'X', title: 'remove it from everything that knows it, and wipe it', ...forMachine('node', 'remove') },
-  { key: 'h', title: 'release it, when it is held', ...forReason('node', 'release') },
+  { key: 'h', title: 'release it, when it is frozen: it may boot again', ...forReason('node', 'release') },
   { key: 'b', title: 'let it boot from the network once', ...forMachine('netboot', 'once') },
-  { key: 'o', title: 'whether it has power', ...reading(forMachine('power', 'status')) },
-  { key: 'O', title: 'switch it on; :power off switches it off', ...forMachine('power', 'on') },
-  { key: 'I', title: 'let its lamp blink', ...forMachine('power', 'identify') },
+  { key: 'o', title: 'whether it has power', ...reading(forEach('power', 'status')) },
+  { key: 'O', title: 'switch it on', ...forEach('power', 'on') },
+  { key: 'F', title: 'switch it off', ...forEach('power', 'off') },
+  { key: 'C', title: 'switch it off and on again', ...forEach('power', 'cycle') },
+  { key: 'I', title: 'let its lamp blink', ...forEach('power', 'identify') },
   {
     key: 'e',
     title: 'enter a machine into the rack file that it does not have yet',
-    on: ['racks', 'machines', 'boot'],
+    on: ['racks', 'machines', 'machine', 'run', 'boot'],
     takes: 'stranger',
     words: ({ row, rackFile }) => ['node', 'accept', row?.stranger ?? '', rackFile],
   },
@@ -108,6 +113,14 @@ export const actions: readonly Action[] = [
     words: ({ row }) => row?.override ?? [],
     wantsReason: true,
   },
+  {
+    key: 't',
+    title: 'try again what has failed in this lane',
+    on: ['run'],
+    takes: 'retry',
+    words: ({ row }) => row?.retry?.words ?? [],
+  },
+  { key: 'R', title: 'mend copies of volumes', ...forRack('storage', 'repair'), on: ['storage'] },
   {
     key: 'p',
     title: 'make pools of the disks that the rack file names',

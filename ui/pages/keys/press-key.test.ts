@@ -73,6 +73,32 @@ describe('keys that act', () => {
     expect(press([' ', ' ', 'X', 'enter']).deeds).toEqual([]);
   });
 
+  it('switch all that a filter leaves, once they are marked', () => {
+    const facts = {
+      ...sampleFacts,
+      machines: { value: ['cp-1', 'node-1', 'node-2'].map((name) => sampleMachine(name)) },
+    };
+    expect(press(['/node', 'enter', '*', 'F', 'enter'], { facts }).deeds).toEqual([
+      { kind: 'run', words: ['power', 'off', 'node-1', 'node-2', 'rack.yaml'] },
+    ]);
+  });
+
+  it('are never for a marked machine while another one is looked at', () => {
+    expect(press([' ', 'X', 'enter']).deeds).toEqual([]);
+    expect(press([' ', 'enter', 'X', 'enter']).deeds).toEqual([
+      { kind: 'run', words: ['node', 'remove', 'node-1', 'rack.yaml'] },
+    ]);
+    expect(press([' ', 'enter', 'F', 'enter']).deeds).toEqual([
+      { kind: 'run', words: ['power', 'off', 'node-1', 'rack.yaml'] },
+    ]);
+  });
+
+  it('lose their marks by esc, and in another rack', () => {
+    const facts = { ...sampleFacts, racks: { value: [{ name: 'rack-9', now: 'idle', lastSeen: '', outcome: '' }] } };
+    expect(press([' ', 'escape']).browser.marked.size).toBe(0);
+    expect(press([' ', '1', 'end', 'enter'], { facts }).browser.marked.size).toBe(0);
+  });
+
   it('run what is typed behind a colon as a command of Rackwright, with quotes as a shell has them', () => {
     expect(press([":backup etcd --to 'my backups'", 'enter']).deeds).toEqual([
       { kind: 'run', words: ['backup', 'etcd', '--to', 'my backups'] },
@@ -93,9 +119,10 @@ describe('keys that act', () => {
     expect(foreign).toMatchObject({ browser: { word: 'talosctl -n 10.0.0.11 dmesg' }, deeds: [] });
   });
 
-  it('open the line for typing where the command wants a reason', () => {
-    expect(press(['L', "bad fan'", 'enter']).deeds).toEqual([
-      { kind: 'run', words: ['lock', 'cp-1', 'rack.yaml', '--reason', 'bad fan'] },
+  it('ask for a reason where the command wants one, and take it as it is typed', () => {
+    expect(press(['L', ' ', 'enter']).deeds).toEqual([]);
+    expect(press(['L', "don't touch", 'enter']).deeds).toEqual([
+      { kind: 'run', words: ['lock', 'cp-1', 'rack.yaml', '--reason', "don't touch"] },
     ]);
   });
 
@@ -104,6 +131,7 @@ describe('keys that act', () => {
     const facts = { ...sampleFacts, machines: { value: [sampleMachine('cp-1'), stranger] } };
     const words = ['node', 'accept', '52:54:00:00:00:09', 'rack.yaml'];
     expect(press(['down', 'e', 'enter'], { facts }).deeds).toEqual([{ kind: 'run', words }]);
+    expect(press(['down', 'enter', 'e', 'enter'], { facts }).deeds).toEqual([{ kind: 'run', words }]);
     expect(press(['e', 'enter'], { facts }).deeds).toEqual([]);
   });
 
@@ -112,7 +140,7 @@ describe('keys that act', () => {
     for (const { key, on } of actions.filter(({ onlyReads }) => onlyReads !== true))
       for (const page of on) expect(press([key, 'enter'], { facts, from: openBrowser(page) }).deeds).toEqual([]);
     const words = ['describe', 'machine', 'cp-1', 'rack.yaml', '-o', 'yaml'];
-    expect(press(['y', 'enter'], { facts }).deeds).toEqual([{ kind: 'run', words }]);
+    expect(press(['y'], { facts }).deeds).toEqual([{ kind: 'run', words }]);
     expect(press([':reset cp-1', 'enter'], { facts }).deeds).toEqual([]);
   });
 
@@ -120,7 +148,7 @@ describe('keys that act', () => {
     for (const page of new Set(actions.flatMap(({ on }) => on))) {
       const keys = actions.filter(({ on }) => on.includes(page)).map(({ key }) => key);
       expect(new Set(keys).size, page).toBe(keys.length);
-      expect(keys.filter((key) => '12345678?/:qsjkd '.includes(key))).toEqual([]);
+      expect(keys.filter((key) => '12345678?/:qsjkgGd* '.includes(key))).toEqual([]);
     }
   });
 });

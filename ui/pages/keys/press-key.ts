@@ -54,6 +54,8 @@ function pressName(browser: Browser, name: KeyName, { facts, now, look, rowsOnPa
   if (name === 'enter') return enter(browser, rows[at], facts);
   if (name !== 'escape') return { browser };
   if (place.filter !== '') return { browser: { ...browser, place: { ...place, filter: '' } } };
+  if (place.machine === undefined && place.page !== 'help' && browser.marked.size > 0)
+    return { browser: { ...browser, marked: new Set() } };
   const [last, ...rest] = before;
   return { browser: last === undefined ? browser : { ...browser, place: last, before: rest } };
 }
@@ -62,11 +64,11 @@ function enter(browser: Browser, row: PageRow | undefined, facts: RackFacts): Pr
   if (row === undefined) return { browser };
   if (row.next !== undefined) return { browser: proposeNext(browser, row.next, facts) };
   if (row.rack !== undefined)
-    return { browser: goTo(browser, { page: 'machines' }), deed: { kind: 'open', rack: row.rack } };
-  const isTold = browser.place.page === 'machine' || browser.place.page === 'help';
-  return {
-    browser: isTold || row.machine === undefined ? browser : goTo(browser, { page: 'machine', machine: row.machine }),
-  };
+    return {
+      browser: { ...goTo(browser, { page: 'machines' }), marked: new Set() },
+      deed: { kind: 'open', rack: row.rack },
+    };
+  return { browser: openMachine(browser, row) };
 }
 
 function pressText(browser: Browser, text: string, shown: Shown): Pressed {
@@ -86,14 +88,20 @@ function pressText(browser: Browser, text: string, shown: Shown): Pressed {
       return pressName(browser, 'down', shown);
     case 'k':
       return pressName(browser, 'up', shown);
+    case 'g':
+      return pressName(browser, 'home', shown);
+    case 'G':
+      return pressName(browser, 'end', shown);
     case 'd':
-      return { browser: describeMachine(browser, shown) };
+      return { browser: openMachine(browser, rowAt(place, shown)) };
     case 's':
       return { browser: { ...browser, place: sortFurther(place, shown) } };
     case ' ':
       return { browser: mark(browser, shown) };
+    case '*':
+      return { browser: markAll(browser, shown) };
     default:
-      return { browser: chooseAction(browser, text, rowAt(browser.place, shown), shown.facts) };
+      return chooseAction(browser, text, rowAt(place, shown), shown.facts);
   }
 }
 
@@ -102,11 +110,10 @@ const rowAt = (place: Place, { facts, now, look }: Shown): PageRow | undefined =
   return rows[cursorIn(rows, place)];
 };
 
-function describeMachine(browser: Browser, shown: Shown): Browser {
-  const machine = rowAt(browser.place, shown)?.machine;
-  return machine === undefined || browser.place.page === 'machine'
-    ? browser
-    : goTo(browser, { page: 'machine', machine });
+function openMachine(browser: Browser, row: PageRow | undefined): Browser {
+  const machine = row?.machine ?? row?.stranger;
+  const isOpen = browser.place.page === 'machine';
+  return machine === undefined || isOpen ? browser : goTo(browser, { page: 'machine', machine });
 }
 
 /** By the next column; after the last one, as the rows come. */
@@ -119,8 +126,15 @@ function sortFurther(place: Place, { facts, now, look }: Shown): Place {
 
 function mark(browser: Browser, shown: Shown): Browser {
   const machine = rowAt(browser.place, shown)?.machine;
-  if (machine === undefined) return browser;
+  if (machine === undefined || browser.place.machine !== undefined) return browser;
   const marked = new Set(browser.marked);
   if (!marked.delete(machine)) marked.add(machine);
   return pressName({ ...browser, marked }, 'down', shown).browser;
+}
+
+/** All that the filter leaves. */
+function markAll(browser: Browser, { facts, now, look }: Shown): Browser {
+  if (browser.place.machine !== undefined) return browser;
+  const machines = contentAt(browser.place, facts, now, look).rows.flatMap(({ machine }) => machine ?? []);
+  return { ...browser, marked: new Set([...browser.marked, ...machines]) };
 }

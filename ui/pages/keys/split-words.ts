@@ -8,3 +8,7 @@ export function splitWords(line: string): string[] {
     ),
   );
 }
+
+/** The command line of these words, as a shell would take it. */
+export const joinWords = (words: readonly string[]): string =>
+  words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.split("'").join(`'\\''`)}'`)).join(' ');

@@ -1,31 +1,32 @@
 import { allPages } from '../all-pages.ts';
-import { type Browser, goTo } from '../browser.ts';
+import { type Browser, goTo, type Typing } from '../browser.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import type { KeyPress, Pressed } from './key-press.ts';
 import { splitWords } from './split-words.ts';
 
 /** A key while a line is typed: what is looked for works letter by letter, a command when it is entered. */
-export function typeKey(
-  browser: Browser,
-  typing: NonNullable<Browser['typing']>,
-  key: KeyPress,
-  facts: RackFacts,
-): Pressed {
+export function typeKey(browser: Browser, typing: Typing, key: KeyPress, facts: RackFacts): Pressed {
   const { typing: _, ...after } = browser;
   const { what, text } = typing;
   const change = (to: string): Pressed => ({
     browser: {
       ...browser,
-      typing: { what, text: to },
+      typing: { ...typing, text: to },
       ...(what === 'filter' ? { place: { ...browser.place, filter: to } } : {}),
     },
   });
   if ('text' in key) return change(text + key.text);
   if (key.name === 'backspace') return change(Array.from(text).slice(0, -1).join(''));
-  if (key.name === 'escape') return { browser: { ...after, place: { ...after.place, filter: '' } } };
+  if (key.name === 'escape')
+    return { browser: what === 'filter' ? { ...after, place: { ...after.place, filter: '' } } : after };
   if (key.name !== 'enter') return { browser };
-  return what === 'filter' ? { browser: after } : command(after, text, facts);
+  if (typing.what !== 'reason') return what === 'filter' ? { browser: after } : command(after, text, facts);
+  return text.trim() === '' ? { browser } : { browser: after, deed: { kind: 'run', words: withReason(typing) } };
 }
+
+/** The whole command line, with the reason as far as it is typed. */
+export const withReason = ({ words, text }: Extract<Typing, { what: 'reason' }>): readonly string[] =>
+  words.with(-1, `${words.at(-1) ?? ''}${text.trim()}`);
 
 /** `:storage` goes to a page; every other command line is one of ours, and runs. */
 function command(browser: Browser, line: string, { isReadOnly }: RackFacts): Pressed {

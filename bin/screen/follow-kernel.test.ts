@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
+import type { Reading } from '../../ui/pages/index.ts';
+import { followKernel } from './follow-kernel.ts';
+
+it('keeps the last words of a machine that boots until it has new ones, and says that nothing comes', async () => {
+  const leaving = new AbortController();
+  const told: Reading<readonly string[]>[] = [];
+  const lives = [['panic'], [], ['Linux']];
+  const read = async (onLine: (line: string) => void) => {
+    for (const line of lives.shift() ?? []) onLine(line);
+    if (lives.length === 0) leaving.abort();
+    throw new Error('no answer');
+  };
+  await followKernel(read, (reading) => told.push(reading), new VirtualClock(), leaving.signal);
+  const silent = { value: ['panic'], problem: expect.stringContaining('no answer') as string };
+  expect(told).toEqual([{ value: ['panic'] }, silent, silent, { value: ['Linux'] }]);
+});
