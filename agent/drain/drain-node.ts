@@ -24,6 +24,8 @@ const tooManyBudgets = defineFault<{ pod: string; budgets: readonly string[] }>(
 /** Databases that hand over to another replica need longer than the five minutes that are usual. */
 const patience: Millis = minutes(30);
 
+export const drainStepId = (name: string) => `drain/${name}`;
+
 /**
  * The pods of the node are gone, and the volumes that they used are free for others; those of DaemonSets and of the machine itself stay
  * with it.
@@ -32,7 +34,7 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
   const podsOn = async (client: KubeClient, signal: AbortSignal) =>
     ((await client.podsOn(name, signal)) as readonly Pod[]).filter((pod) => mustLeave(pod, name));
   return {
-    id: `drain/${name}`,
+    id: drainStepId(name),
     title: `Pods leave ${name}`,
     machine: name,
     after,

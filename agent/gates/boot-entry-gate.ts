@@ -9,7 +9,7 @@ const brokenDefault = defineFault<{ name: string; booted: string; next: string }
   state: () =>
     'Nothing was changed. An upgrade now would delete the system that runs, and with the other one broken the machine would have none.',
   remedy: ({ name }) =>
-    `Somebody has written another system and not booted it, or the machine fell back. Go back to what runs with talosctl rollback, see that ${name} comes up, then run the same command again.`,
+    `Somebody has written another system and not booted it, or the machine fell back. Go back to what runs with rackwright rollback ${name}, then run the same command again.`,
 });
 
 interface Found {

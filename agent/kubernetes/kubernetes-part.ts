@@ -10,6 +10,8 @@ import { versionOfImage } from '../../talos/index.ts';
 export const controlPlaneParts = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'] as const;
 export type KubernetesPart = (typeof controlPlaneParts)[number] | 'kubelet';
 
+export const partStepId = (part: KubernetesPart, name: string) => `${part}/${name}`;
+
 /** The release in an image's tag, without the flavour that Talos has of its kubelet. */
 export const releaseOf = (image: string): string => (versionOfImage(image) ?? '').replace(/-(fat|slim)$/, '');
 

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
 import { pass } from '../../core/plan/gate.ts';
 import { done } from '../../core/plan/step.ts';
+import { minutes } from '../../core/values/millis.ts';
+import { parseWindow } from '../../core/values/time-window.ts';
 import { observationOf } from '../../installer/checks/testing/healthy-rack.ts';
 import { renderMachineConfig, type TalosClient } from '../../talos/index.ts';
 import { exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
@@ -28,7 +30,11 @@ const { signal } = new AbortController();
 const ready = [{ type: 'Ready', status: 'True' }];
 
 /** One control plane and a worker; `says` is what their processes say that they run, whatever the config has. */
-function clusterOf(says: { apiServer?: string; pod?: string; kubelet?: string; metrics?: string }, wish = {}) {
+function clusterOf(
+  says: { apiServer?: string; pod?: string; kubelet?: string; metrics?: string; isReady?: boolean },
+  wish = {},
+  asked = ways,
+) {
   const { apiServer = 'v1.34.1', pod = 'lab/old:v1.34.1', kubelet = 'v1.34.1', metrics = '' } = says;
   const sent: string[] = [];
   let config = installed;
@@ -45,7 +51,7 @@ function clusterOf(says: { apiServer?: string; pod?: string; kubelet?: string; m
   };
   const kube = {
     version: async () => apiServer,
-    readyz: async () => true,
+    readyz: async () => says.isReady ?? true,
     metrics: async () => metrics,
     versionsOf: async () => [],
     list: async () => [node],
@@ -53,7 +59,8 @@ function clusterOf(says: { apiServer?: string; pod?: string; kubelet?: string; m
       kind === 'Node' ? node : { spec: { containers: [{ image: pod }] }, status: { conditions: ready } },
   } as unknown as KubeClient;
   const site = {
-    ...{ spec, clock: new VirtualClock(), controlPlanes: [controlPlane], deprecatedBecause: undefined, ...wish },
+    ...{ spec, clock: new VirtualClock(), controlPlanes: [controlPlane], deprecatedBecause: undefined },
+    ...{ soak: 0, isOpen: () => false, ...wish },
     cluster: {
       talos: (_: unknown, use: (one: TalosClient) => unknown) => use(talos),
       kube: (use: (one: KubeClient) => unknown) => use(kube),
@@ -67,7 +74,7 @@ function clusterOf(says: { apiServer?: string; pod?: string; kubelet?: string; m
     askEtcd: async () => ({ members: [{}], problems: [] }),
     keepConfig: async () => void sent.push('remembered'),
   } as unknown as KubernetesSite;
-  const plan = kubernetesPlan(ways, site);
+  const plan = kubernetesPlan(asked, site);
   return { sent, plan, config: () => config, step: (id: string) => plan.find((step) => step.id === id)! };
 }
 
@@ -82,6 +89,32 @@ describe('kubernetesPlan', () => {
       'kubelet/node-2',
       'kubelet/node-1',
     ]);
+  });
+
+  it('begins nothing outside of the window, and backs up etcd right before the first API server', async () => {
+    const clock = new VirtualClock();
+    const hour = (ahead: number) => `${String((clock.now().getHours() + ahead) % 24).padStart(2, '0')}:00`;
+    const { plan, step } = clusterOf({}, { clock, window: parseWindow(`${hour(3)}-${hour(5)}`) });
+    expect(plan.slice(3, 6).map(({ id }) => id)).toEqual([
+      'window/kube-apiserver/node-1',
+      'backup-etcd',
+      'kube-apiserver/node-1',
+    ]);
+    expect(step('kubelet/node-2').after).toEqual(['window/kubelet/node-2']);
+    expect(await step('window/kubelet/node-2').check(never, signal)).toMatchObject({ kind: 'blocked' });
+  });
+
+  it('takes the kubelet of the canary first, and lets it soak', () => {
+    const { step } = clusterOf({}, { canary: 'node-1', soak: minutes(5) });
+    expect(step('kubelet/node-2').after).toEqual(['soak/kubelet/node-1']);
+  });
+
+  it('restarts no API server while another is not ready, and gives that one its image first', async () => {
+    const second = { ...controlPlane!, name: 'node-3' };
+    const wish = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
+    const { plan, step } = clusterOf({ isReady: false }, wish, [...ways, { entry: second, images }]);
+    await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver of node-3 is not ready');
+    expect(plan.find(({ id }) => id.startsWith('kube-apiserver/'))?.machine).toBe('node-3');
   });
 
   it('changes one image in a config, and calls it done when the new process says so, not when the config is taken', async () => {

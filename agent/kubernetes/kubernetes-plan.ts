@@ -2,13 +2,15 @@ import type { Gate } from '../../core/plan/gate.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { PartImages } from '../../talos/index.ts';
+import { backUpFirst } from '../backup/back-up-first.ts';
 import { etcdHealthGate } from '../gates/etcd-health.ts';
 import { neighboursGate } from '../gates/neighbours-gate.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
+import { soakFor, windowFor } from '../upgrade/systems/upgrade-plan.ts';
 import { bringManifests } from './bring-manifests.ts';
 import { deprecatedGate } from './deprecated-gate.ts';
 import { fetchImages } from './fetch-images.ts';
-import { controlPlaneParts, type KubernetesPart, releaseOf } from './kubernetes-part.ts';
+import { controlPlaneParts, type KubernetesPart, partStepId, releaseOf } from './kubernetes-part.ts';
 import type { KubernetesSite } from './kubernetes-site.ts';
 import { othersGate } from './others-gate.ts';
 import { raisePart } from './raise-part.ts';
@@ -35,12 +37,12 @@ export function kubernetesPlan(
   const { step: claim } = site.claim;
   const fetches = ways.map(({ entry, images }) => ({ ...fetchImages(entry, images, site), after: [claim.id] }));
   const controlPlanes = ways.filter(({ entry }) => entry.role === 'controlplane');
-  const canary = ways.find(({ entry }) => entry.role === 'worker');
-  const kubelets = canary === undefined ? ways : [canary, ...ways.filter((way) => way !== canary)];
+  const isCanary = ({ entry }: KubernetesWay) => entry.name === site.canary;
+  const canary = ways.find(isCanary) ?? ways.find(({ entry }) => entry.role === 'worker');
   const steps = [
-    ...controlPlaneParts.flatMap((part) => stepsOf(part, controlPlanes, site)),
+    ...controlPlaneParts.flatMap((part) => stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), site)),
     bringManifests('kube-proxy', asked, site.cluster, [site.claim.gate]),
-    ...stepsOf('kubelet', kubelets, site),
+    ...stepsOf('kubelet', withFirst(canary, ways), site),
     bringManifests('rest', asked, site.cluster, [site.claim.gate]),
   ];
   const begin = fetches.length === 0 ? [claim] : fetches;
@@ -48,19 +50,28 @@ export function kubernetesPlan(
   return [claim, ...fetches, ...steps.map((step, at) => ({ ...step, after: before(at) }))];
 }
 
+const withFirst = (first: KubernetesWay | undefined, ways: readonly KubernetesWay[]) =>
+  first === undefined ? ways : [first, ...ways.filter((way) => way !== first)];
+
 /** One part on all machines that are to have another one. */
 function stepsOf(part: KubernetesPart, ways: readonly KubernetesWay[], site: KubernetesSite): readonly Step[] {
-  const behind = ways.flatMap(({ entry, images: { [part]: image } }) =>
+  // All others wait for one that has not come up: it has to get its next image first.
+  const open = ways.find(({ entry }) => site.isOpen(partStepId(part, entry.name)));
+  const behind = withFirst(open, ways).flatMap(({ entry, images: { [part]: image } }) =>
     image === undefined ? [] : [{ entry, image }],
   );
-  const raised = behind.map(({ entry, image }) =>
-    raisePart({ entry, part, image }, site, gatesOf(part, entry, { site, to: releaseOf(image) })),
-  );
-  const [first, ...more] = raised;
-  const entry = behind[0]?.entry;
-  // Of kube-proxy nothing runs before its manifest is brought.
-  if (first === undefined || entry === undefined || part === 'kube-proxy') return raised;
-  return [first, { ...settleUpgrade({ ...site, entry, after: [] }), id: `settle/${first.id}` }, ...more];
+  return behind.flatMap(({ entry, image }, at) => {
+    const raise = raisePart({ entry, part, image }, site, gatesOf(part, entry, { site, to: releaseOf(image) }));
+    const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${raise.id}` });
+    const window = windowFor(entry, { ...site, isBegun: () => site.isOpen(raise.id) }, []).map(named('window'));
+    // Of kube-proxy nothing runs before its manifest is brought.
+    if (part === 'kube-proxy') return [...window, raise];
+    // A newer API server stores what an older one may not read.
+    const backup = at === 0 && part === 'kube-apiserver' ? [backUpFirst({ ...site.backup, after: [] })] : [];
+    const settle = at === 0 ? [settleUpgrade({ ...site, entry, after: [] })].map(named('settle')) : [];
+    const soak = at === behind.length - 1 ? [] : soakFor(entry, site, []).map(named('soak'));
+    return [...window, ...backup, raise, ...settle, ...soak];
+  });
 }
 
 function gatesOf(

@@ -5,7 +5,8 @@ import { chooseLinks } from '../../rack/machines/choosing/choose-link.ts';
 import { imagesIn, type PartImages, wantConfig } from '../../talos/index.ts';
 import { readConfig } from '../diff/read-running.ts';
 import type { SettingsSite } from '../settings/settings-site.ts';
-import { controlPlaneParts, reasonNotRunning } from './kubernetes-part.ts';
+import { controlPlaneParts, partStepId, reasonNotRunning } from './kubernetes-part.ts';
+import type { KubernetesSite } from './kubernetes-site.ts';
 
 /** What one machine has of Kubernetes, beside what the rack file wants. */
 export interface KubernetesLook {
@@ -19,7 +20,7 @@ export interface KubernetesLook {
 /** Looks at one machine; gives the reason, in words, while it cannot be told anything. */
 export async function lookAtKubernetes(
   entry: MachineSpec,
-  { spec, secrets, random, find, cluster }: SettingsSite,
+  { spec, secrets, random, find, cluster, isOpen }: SettingsSite & Pick<KubernetesSite, 'isOpen'>,
   signal: AbortSignal,
 ): Promise<KubernetesLook | string> {
   const observation = await find(entry, signal);
@@ -35,7 +36,9 @@ export async function lookAtKubernetes(
     const image = images[part];
     if (image === undefined) continue;
     const isOld = async () => (await reasonNotRunning(part, image, { entry, cluster, signal }))?.kind === 'old';
-    if (has[part] !== image || (await isOld().catch(isNoAnswer))) wanted[part] = image;
+    // What an earlier run has not seen ready is not done for saying the right release.
+    if (has[part] !== image || isOpen(partStepId(part, entry.name)) || (await isOld().catch(isNoAnswer)))
+      wanted[part] = image;
   }
   return { observation, has, wanted };
 }

@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { imagesIn, withImages } from '../../talos/index.ts';
 import { readConfig } from '../diff/read-running.ts';
-import { type KubernetesPart, reasonNotRunning, releaseOf } from './kubernetes-part.ts';
+import { type KubernetesPart, partStepId, reasonNotRunning, releaseOf } from './kubernetes-part.ts';
 import type { KubernetesSite } from './kubernetes-site.ts';
 
 export interface PartToRaise {
@@ -24,7 +24,7 @@ export function raisePart(
 ): Step {
   const { name } = entry;
   return defineStep<string>({
-    id: `${part}/${name}`,
+    id: partStepId(part, name),
     title: `${part} of ${name} runs ${releaseOf(image)}`,
     machine: name,
     after: [],

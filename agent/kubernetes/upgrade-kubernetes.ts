@@ -24,6 +24,7 @@ import { type DeprecatedWish, deprecatedFault, usesOfRemoved } from './deprecate
 import { ensureSupported } from './ensure-supported.ts';
 import { releaseOf } from './kubernetes-part.ts';
 import { kubernetesPlan } from './kubernetes-plan.ts';
+import type { KubernetesSite } from './kubernetes-site.ts';
 import { type KubernetesLook, lookAtKubernetes } from './look-at-kubernetes.ts';
 import { lookAtManifests, type ManifestLook } from './look-at-manifests.ts';
 import { readVersions } from './skew-gate.ts';
@@ -47,7 +48,8 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const { only, approval, answerTimeout: timeout, rackFile } = options;
       const { version } = rackFile.spec.kubernetes;
       const isWhole = only.length === 0;
-      const site = await settingsSite(rack, options);
+      const isOpen = (step: string) => rack.journal.pastOf(step).uncertain;
+      const site = { ...(await settingsSite(rack, options)), isOpen };
       const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
       const asked = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
       const seen: Seen = { looks: new Map(), versions: undefined, manifests: undefined };
@@ -62,7 +64,7 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       if (ways.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
       const { behind = [], left = [] } = seen.manifests ?? {};
       const isManifestOld = behind.length > 0 && isWhole;
-      const steps = kubernetesPlan(ways, { ...site, ...options, controlPlanes }, { isManifestOld });
+      const steps = kubernetesPlan(ways, { ...site, ...options, ...options.pace, controlPlanes }, { isManifestOld });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
       const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
@@ -101,7 +103,7 @@ interface Seen {
 
 /** Every machine, and Kubernetes, have said what runs: then that is in `seen`. */
 const lookPlan = (
-  site: SettingsSite,
+  site: SettingsSite & Pick<KubernetesSite, 'isOpen'>,
   {
     asked,
     controlPlanes,

@@ -9,7 +9,7 @@ import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 import { proposeSteps } from '../../rack/run/propose-steps.ts';
-import { systemBefore } from '../upgrade/machine/replace-system.ts';
+import { systemBefore } from '../upgrade/machine/upgrade-past.ts';
 import { notFromOutside, silentGate } from './silent-gate.ts';
 
 /**

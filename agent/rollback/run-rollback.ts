@@ -22,8 +22,8 @@ import { isKubernetesThere } from '../reset/without-kubernetes.ts';
 import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { giveBackCordons } from '../upgrade/give-back-cordons.ts';
 import { cordonForUpgrade, uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
-import { systemBefore } from '../upgrade/machine/replace-system.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
+import { systemBefore } from '../upgrade/machine/upgrade-past.ts';
 import { lookAtSystems } from '../upgrade/systems/look-at-systems.ts';
 import { upgradeSite } from '../upgrade/systems/upgrade-site.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../upgrade/systems/upgrade-target.ts';
@@ -103,7 +103,7 @@ function rollbackPlan(
   const { kube, talos } = cluster;
   const open = (after: readonly string[]) => {
     const settle = settleUpgrade({ ...site, entry, after });
-    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id]);
+    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true });
     return [settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
   };
   if (options.isBack) return open([]);

@@ -4,7 +4,6 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
 import { ensureNoRotation } from '../../rack/memory/ca-rotation.ts';
-import { settingsStepId } from '../../rack/memory/machine-past.ts';
 import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../rack/run/estimate-steps.ts';
 import type { OpenRack, RackOptions } from '../../rack/run/open-rack.ts';
@@ -13,8 +12,6 @@ import type { RackJob } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
 import type { Allowances } from '../gates/allowances.ts';
-import { unseenReturns } from '../storage/volumes-after-return.ts';
-import { askCordoned } from '../upgrade/ask-cordoned.ts';
 import { machinesToChange } from '../upgrade/machines-to-change.ts';
 import type { UpgradePace } from '../upgrade/pace/upgrade-pace.ts';
 import { announceOutage } from '../upgrade/systems/announce-outage.ts';
@@ -27,6 +24,7 @@ import { lookAtSettings, type SettingsLook, settingsIn } from './look-at-setting
 import { broughtTo, rememberSettings } from './remember-settings.ts';
 import { needsBoot, settingsOrder, settingsPlan } from './settings-plan.ts';
 import { type SettingsSite, settingsSite } from './settings-site.ts';
+import { settingsWays } from './settings-ways.ts';
 
 export interface SettingsOptions extends RackOptions, Allowances {
   /** Names in the rack file; none: all machines. */
@@ -56,15 +54,7 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
       const looks = new Map<string, SettingsLook>();
       const early = outcomeOf(await rack.execute(lookPlan(site, asked, { looks, timeout: options.answerTimeout })));
       if (early !== undefined) return { early };
-      const cordoned = [...(await askCordoned(rack)), ...unseenReturns(rack.options.rackFile.spec, rack.journal)];
-      const ways = asked
-        .map((entry) => ({
-          entry,
-          differences: looks.get(entry.name)?.differences ?? [],
-          isCordoned: cordoned.includes(entry.name) && !rack.memory.upgradeOf(entry.name).isUncertain,
-          isOpen: rack.journal.pastOf(settingsStepId(entry.name)).uncertain,
-        }))
-        .filter(({ differences, isCordoned, isOpen }) => settingsIn(differences).length > 0 || isCordoned || isOpen);
+      const ways = await settingsWays(rack, asked, looks);
       const isWhole = only.length === 0 && rack.orders.standing().locked.size === 0;
       const remember = rememberSettings(rack, broughtTo(machines, { isWhole }));
       const steps = settingsPlan(ways, site);

@@ -2,17 +2,19 @@ import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { backUpFirst } from '../backup/back-up-first.ts';
 import type { Difference } from '../diff/difference.ts';
+import { apiSurvivesGates } from '../gates/api-survives-gate.ts';
 import { goingDownGates } from '../gates/going-down-gates.ts';
 import { neighboursGate } from '../gates/neighbours-gate.ts';
 import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../upgrade/machine/empty-machine.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
-import { windowFor } from '../upgrade/systems/upgrade-plan.ts';
+import { soakFor, windowFor } from '../upgrade/systems/upgrade-plan.ts';
 import { bringSettings } from './bring-settings.ts';
 import { editsGate } from './judge-settings.ts';
 import { settingsIn } from './look-at-settings.ts';
 import type { SettingsSite } from './settings-site.ts';
+import { workerSettingGate } from './worker-setting-gate.ts';
 
 /** One machine whose settings are brought, and how it goes. */
 export interface SettingsWay {
@@ -31,9 +33,10 @@ export function settingsPlan(ways: readonly SettingsWay[], site: SettingsSite): 
   const { step: claim } = site.claim;
   const isGrave = ways.some(({ entry, differences }) => entry.role === 'controlplane' && needsBoot(differences));
   const first = isGrave ? [claim, backUpFirst({ ...site.backup, after: [claim.id] })] : [claim];
-  return ways.reduce<readonly Step[]>((before, way) => {
+  return ways.reduce<readonly Step[]>((before, way, at) => {
     const opened = [...before, ...windowFor(way.entry, site, idOfLast(before))];
-    return [...opened, ...stepsOf(way, site, idOfLast(opened))];
+    const brought = [...opened, ...stepsOf(way, site, idOfLast(opened))];
+    return at === ways.length - 1 ? brought : [...brought, ...soakFor(way.entry, site, idOfLast(brought))];
   }, first);
 }
 
@@ -46,11 +49,12 @@ function stepsOf(
   const { kube } = site.cluster;
   const settle = (last: Step) => settleUpgrade({ ...site, entry, after: [last.id] });
   const neighbours = neighboursGate([name], kube);
+  const fitting = [editsGate(name, site), ...(entry.role === 'worker' ? [workerSettingGate(name, site)] : [])];
   if (!needsBoot(differences) && !isCordoned) {
-    const bring = bringSettings(entry, site, { after, gates: [editsGate(name, site), neighbours, site.claim.gate] });
+    const bring = bringSettings(entry, site, { after, gates: [...fitting, neighbours, site.claim.gate] });
     return [bring, settle(bring)];
   }
-  const gates = [editsGate(name, site), ...goingDownGates(entry, site)];
+  const gates = [...fitting, ...goingDownGates(entry, site), ...apiSurvivesGates(entry, site)];
   const emptied = needsBoot(differences) ? emptyMachine(entry, site, after) : [];
   const bring = bringSettings(entry, site, { after: emptied.length === 0 ? after : idOfLast(emptied), gates });
   const back = settle(bring);

@@ -13,7 +13,7 @@ import { upgradeSite } from '../upgrade/systems/upgrade-site.ts';
 
 /** What bringing settings to machines reaches out to. */
 export interface SettingsSite
-  extends Pick<UpgradeSite, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup' | 'window'>,
+  extends Pick<UpgradeSite, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup' | 'window' | 'soak'>,
     Allowances {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly random: Random;

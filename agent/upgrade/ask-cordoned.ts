@@ -1,6 +1,7 @@
+import type { KubeObject } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { cordonedForUpgrade } from './machine/cordon-for-upgrade.ts';
+import { cordonedNodes } from './machine/cordon-for-upgrade.ts';
 
 const noKubernetes = defineFault<{ rack: string }>('agent/no-kubernetes', {
   kind: 'operator',
@@ -11,10 +12,10 @@ const noKubernetes = defineFault<{ rack: string }>('agent/no-kubernetes', {
   remedy: () => 'Bring the control plane back first, then run the same command again.',
 });
 
-/** Names of the nodes that an earlier run has emptied and not given back. Fault `agent/no-kubernetes`. */
-export const askCordoned = ({ cluster, options }: OpenRack): Promise<readonly string[]> =>
+/** The nodes that an earlier run has emptied and not given back. Fault `agent/no-kubernetes`. */
+export const askCordoned = ({ cluster, options }: OpenRack): Promise<readonly KubeObject[]> =>
   cluster
-    .kube((client) => cordonedForUpgrade(client, options.stop))
+    .kube((client) => cordonedNodes(client, options.stop))
     .catch((cause: unknown) => {
       throw noKubernetes({ rack: options.rackFile.spec.name }, { cause });
     });

@@ -17,9 +17,11 @@ import type { ClusterSecrets } from '../../rack/memory/cluster-secrets.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import { noSecrets } from '../../rack/memory/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
+import { apiSurvivesGates } from '../gates/api-survives-gate.ts';
 import { daemonSetsGate } from '../gates/daemon-sets-gate.ts';
 import { type GoingDown, type GoingDownSite, goingDownGates } from '../gates/going-down-gates.ts';
 import { failedUpgradeGate } from './machine/failed-upgrade-gate.ts';
+import { machineWellGate } from './machine/machine-well-gate.ts';
 
 /** The gate of volumes looks for 25 seconds. */
 const patience: Millis = minutes(1);
@@ -59,7 +61,7 @@ export async function checkUpgrade(
   };
   try {
     const answers = await glance.during(() =>
-      Promise.all(machines.map((entry) => askOne(entry, { site, find, talos: cluster.talos }, late.signal))),
+      Promise.all(machines.map((entry) => askOne(entry, { site, spec, find, talos: cluster.talos }, late.signal))),
     );
     return gather(answers.flat());
   } finally {
@@ -70,7 +72,12 @@ export async function checkUpgrade(
 
 async function askOne(
   entry: MachineSpec,
-  { site, find, talos }: { site: GoingDownSite; find: FindMachine; talos: ReturnType<typeof clusterAccess>['talos'] },
+  {
+    site,
+    spec,
+    find,
+    talos,
+  }: { site: GoingDownSite; spec: RackSpec; find: FindMachine; talos: ReturnType<typeof clusterAccess>['talos'] },
   signal: AbortSignal,
 ): Promise<readonly Answered[]> {
   const { name: machine } = entry;
@@ -85,6 +92,8 @@ async function askOne(
   const { kube } = site.cluster;
   const gates = [
     ...goingDownGates(entry, site),
+    ...apiSurvivesGates(entry, { spec, cluster: { talos } }),
+    machineWellGate(entry, { spec, find }),
     daemonSetsGate({ beside: [machine] }, kube),
     failedUpgradeGate(machine, { kube, isRetried: () => false }),
   ];

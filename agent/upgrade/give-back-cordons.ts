@@ -1,8 +1,10 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { lastStarted } from '../../rack/memory/last-started.ts';
 import { rollbackStepId, settingsStepId, upgradeStepId } from '../../rack/memory/machine-past.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RackJob } from '../../rack/run/run-on-rack.ts';
-import { cordonedNodes, failureMark, uncordon } from './machine/cordon-for-upgrade.ts';
+import { drainStepId } from '../drain/drain-node.ts';
+import { cordonedNodes, cordonStepId, failureOf, uncordon } from './machine/cordon-for-upgrade.ts';
 
 const patience: Millis = seconds(20);
 
@@ -18,9 +20,13 @@ export const giveBackCordons = (job: RackJob): RackJob => ({
   },
 });
 
-/** Whether a machine was told to go down, and nobody has seen how that ended. */
-const isGoingDown = ({ journal }: Pick<OpenRack, 'journal'>, name: string): boolean =>
-  [upgradeStepId(name), settingsStepId(name), rollbackStepId(name)].some((step) => journal.pastOf(step).uncertain);
+/** Whether a machine was only emptied. One that was told to go down gets pods again when it was seen healthy, and by nothing else. */
+function isOnlyEmptied({ journal }: Pick<OpenRack, 'journal'>, name: string): boolean {
+  const emptying = [cordonStepId(name), drainStepId(name)];
+  const goingDown = [upgradeStepId(name), settingsStepId(name), rollbackStepId(name)];
+  if (goingDown.some((step) => journal.pastOf(step).uncertain)) return false;
+  return emptying.includes(lastStarted(journal, [...emptying, ...goingDown]) ?? '');
+}
 
 async function uncordonUntouched(rack: OpenRack): Promise<void> {
   const signal = AbortSignal.timeout(patience);
@@ -28,10 +34,9 @@ async function uncordonUntouched(rack: OpenRack): Promise<void> {
     .kube(async (client) => {
       // The upgrade of somebody else needs its own.
       if ((await rack.claim.gate.check(undefined, signal)).kind !== 'pass') return;
-      for (const { metadata } of await cordonedNodes(client, signal)) {
-        const { name, annotations } = metadata;
-        const hasFailed = annotations?.[failureMark] !== undefined;
-        if (!hasFailed && !isGoingDown(rack, name)) await uncordon(client, name, signal);
+      for (const node of await cordonedNodes(client, signal)) {
+        const { name } = node.metadata;
+        if (failureOf(node) === undefined && isOnlyEmptied(rack, name)) await uncordon(client, name, signal);
       }
     })
     // What is left over is taken back by the next run.

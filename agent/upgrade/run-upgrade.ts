@@ -1,4 +1,5 @@
 import type { ExitCode } from '../../core/fault.ts';
+import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
 import type { RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
@@ -27,7 +28,12 @@ export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> 
 
 /** Each is shown and asked for by itself, and begins when all before it are done. */
 const inTurn = (options: Options): RackJob => ({
-  steps: async (rack) => (await Promise.all(options.parts.map((part) => jobs[part](options).steps(rack)))).flat(),
+  async steps(rack) {
+    const { only, pace, rackFile, parts } = options;
+    for (const name of [...only, ...(pace.canary === undefined ? [] : [pace.canary])])
+      ensureMachine(rackFile.spec, name);
+    return (await Promise.all(parts.map((part) => jobs[part](options).steps(rack)))).flat();
+  },
   async work(rack) {
     const outcomes: RunOutcome[] = [];
     const order = await orderParts(options.parts, rack);

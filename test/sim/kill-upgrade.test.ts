@@ -37,6 +37,12 @@ async function endState(site: Site) {
   return {
     upgrades: Object.fromEntries(names.map((name) => [name, machines.get(name)?.upgrades])),
     members: etcdMembers.map(({ hostname, isLearner }) => `${hostname}${isLearner ? '?' : ''}`).toSorted(),
+    marked: nodes.filter(({ metadata }) => JSON.stringify(metadata.annotations ?? {}).includes('cordoned-for')).length,
+    settled: (await site.journal())
+      .flatMap(({ record: { type, step = '' } }) =>
+        type === 'step.confirmed' && step.startsWith('settle/') ? [step] : [],
+      )
+      .toSorted(),
     cordoned: nodes.filter(isCordoned).map(({ metadata }) => metadata.name),
   };
 }
@@ -81,10 +87,13 @@ describe('rackwright upgrade, killed behind records of its journal and whenever 
           });
         } while (last.signal === 'SIGKILL' && ++kills);
         expectExit(last, 0);
-        expect(kills).toBeGreaterThan(names.length + (isWhole ? 50 : 3));
+        // Each machine is fetched for, cordoned, upgraded and uncordoned, with a record before and behind each.
+        expect(kills).toBeGreaterThan(names.length + (isWhole ? names.length * 8 : 3));
         expect(await endState(site)).toEqual({
           upgrades: Object.fromEntries(names.map((name) => [name, [to]])),
           members: ['cp-1', 'cp-2', 'cp-3'],
+          marked: 0,
+          settled: names.map((name) => `settle/${name}`),
           cordoned: [theirs],
         });
       });

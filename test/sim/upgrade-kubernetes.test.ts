@@ -36,7 +36,7 @@ it('Kubernetes goes to its next minor one part and one machine at a time, also w
       await site.changeFile((text) => text.replace('v1.34.1', 'v1.35.0'));
 
       // It was about to send its second machine the new image.
-      expect((await site.run(upgrade, { killAfter: 22 })).signal).toBe('SIGKILL');
+      expect((await site.run(upgrade, { killAfter: 24 })).signal).toBe('SIGKILL');
       expect((await site.journal()).at(-1)?.record.type).toBe('config.sent');
       expectExit(await site.run(upgrade), 0);
       const steps = await changes(site);

@@ -107,7 +107,8 @@ async function keepPodOn(site: Site, node: string): Promise<void> {
   await kube.close();
 }
 
-async function live(schedule: Schedule): Promise<void> {
+/** Gives how often each machine had a system written. */
+async function live(schedule: Schedule): Promise<Readonly<Record<string, number>>> {
   const { faults, stuckOn, isTwo, kills } = schedule;
   const wish = {
     change: (scenario: Parameters<typeof resizeScenario>[0]) => {
@@ -117,6 +118,7 @@ async function live(schedule: Schedule): Promise<void> {
     },
     changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   };
+  const written: Record<string, number> = {};
   await visitSite(242 + (life++ % 3), wish, async (site) => {
     expectExit(await site.up(), 0);
     await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
@@ -135,20 +137,24 @@ async function live(schedule: Schedule): Promise<void> {
     for (const killAfter of [...kills.slice(1), undefined])
       runs.push(await runOnce(site, ['rack.yaml'], schedule, killAfter));
     await check(site, schedule, runs);
+    for (const [name, { upgrades }] of site.rack.statistics().machines) written[name] = upgrades.length;
   });
+  return written;
 }
 
 /** What holds however it ended. */
-async function check(site: Site, { faults }: Schedule, runs: readonly SiteRun[]): Promise<void> {
+async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly SiteRun[]): Promise<void> {
   const { machines, departures } = site.rack.statistics();
   const story = runs.map(describeRun).join('\n');
   for (const { hostname, othersDown } of departures) expect([hostname, ...othersDown], story).toEqual([hostname]);
   for (const name of names) expect(machines.get(name)?.upgrades.length, `${name}: ${story}`).toBeLessThanOrEqual(1);
+  const isDoomed = stuckOn !== undefined || faults.some((one) => /^upgrade-(panics|hangs)$/.test(one.fault.kind));
   for (const run of runs) {
     const codes = faultsOf(run).map(({ code }) => code);
     expect(codes, story).not.toContain('core/unexpected');
     if (run.signal === null && run.exitCode !== 0 && run.exitCode !== 130) expect(codes, story).not.toEqual([]);
     expect(run.err, story).toBe('');
+    if (isDoomed) expect(run.exitCode, story).not.toBe(0);
   }
   const kube = connectKube((await site.file('demo.kubeconfig')).text);
   // The machine that was switched off and on may have had the shared address.
@@ -169,7 +175,11 @@ const timeout = 1_800_000;
 describe('an upgrade takes no second control plane down, and installs nothing twice', () => {
   it.concurrent.each(isWhole ? examples : examples.slice(0, 1))(
     'when $what',
-    ({ what: _, ...schedule }) => live({ ...nothing, ...schedule }),
+    async ({ what: _, ...schedule }) => {
+      // It has come as far as its fault.
+      const struck = Object.fromEntries((schedule.faults ?? []).map((one) => [one.machine, 1]));
+      expect(await live({ ...nothing, ...schedule })).toMatchObject(struck);
+    },
     timeout,
   );
 
@@ -177,7 +187,11 @@ describe('an upgrade takes no second control plane down, and installs nothing tw
   if (isWhole)
     it(
       'whatever goes wrong',
-      () => fc.assert(fc.asyncProperty(schedules, live), { seed: 20_260_102, numRuns: 30 }),
+      () =>
+        fc.assert(
+          fc.asyncProperty(schedules, async (schedule) => void (await live(schedule))),
+          { seed: 20_260_102, numRuns: 30 },
+        ),
       timeout * 10,
     );
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { connectKube, isCordoned } from '../../cluster/index.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { expectExit } from './expect-exit.ts';
 import { type RackSize, resizeRackFile, resizeScenario } from './resize-rack.ts';
@@ -80,4 +81,38 @@ describe('rackwright upgrade', () => {
       },
       ['node-1', { kind: 'upgrade-hangs', times: 1 }],
     ));
+
+  it.concurrent('keeps a canary cordoned that was not seen healthy, and touches nobody when it has gone back meanwhile', () =>
+    at(97, { controlPlanes: 1, workers: 1, talosVersion: 'v1.13.8' }, async (site) => {
+      const command = ['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
+      const cordoned = async () => {
+        const kube = connectKube((await site.file('demo.kubeconfig')).text);
+        const nodes = await kube.list('v1', 'Node').finally(() => kube.close());
+        return nodes.filter(isCordoned).map(({ metadata }) => metadata.name);
+      };
+      const written = () =>
+        ['cp-1', 'node-1'].map((name) => site.rack.statistics().machines.get(name)?.upgrades.length);
+      let isLeft = false;
+      const left = await site.run([...command, '--canary', 'node-1'], {
+        onEvent(event, interrupt) {
+          if (isLeft || event.type !== 'step.waiting' || event.step !== 'settle/node-1') return;
+          isLeft = true;
+          interrupt();
+        },
+      });
+      expectExit(left, 130);
+      expect(await cordoned()).toEqual(['node-1']);
+
+      // What Talos does by itself when its new system fails behind the start of its API.
+      const machine = site.rack.machine('node-1');
+      await machine.powerOff();
+      machine.disks.find(({ install }) => install !== undefined)!.install!.boot.rollBack();
+      machine.powerOn();
+      expectExit(await site.run(command), 7, 'agent/fell-back');
+      expectExit(await site.run([...command, '--only', 'config']), 0);
+      expect([await cordoned(), written()]).toEqual([['node-1'], [0, 1]]);
+
+      expectExit(await site.run([...command, '--machine', 'node-1', '--retry', 'upgrade/node-1']), 0);
+      expect([await cordoned(), written()]).toEqual([[], [0, 2]]);
+    }));
 });

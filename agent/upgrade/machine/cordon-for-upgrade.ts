@@ -1,5 +1,5 @@
 import { isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
-import { done, type Step, todo } from '../../../core/plan/step.ts';
+import { defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { daemonSetsGate } from '../../gates/daemon-sets-gate.ts';
@@ -13,23 +13,33 @@ const mark = 'rackwright.dev/cordoned-for';
 /** Why the new system of a machine did not come up. Only the journal of one computer knows, and others may upgrade, too. */
 export const failureMark = 'rackwright.dev/upgrade-failed';
 
-/** Kubernetes sends no new pods to the node. One that somebody else has cordoned stays theirs. */
-export const cordonForUpgrade = (name: string, kube: UseKube, after: readonly string[]): Step => ({
-  id: `cordon/${name}`,
-  title: `Kubernetes sends no pods to ${name}`,
-  machine: name,
-  after,
-  timeout: minutes(30),
-  check: (_past, signal) =>
-    kube(async (client) => {
-      const node = await client.get('v1', 'Node', name, undefined, signal);
-      return node === undefined || isCordoned(node) ? done : todo('pods may be sent to it');
-    }),
-  apply: (_found, signal) =>
-    kube(async (client) => {
-      await client.apply({ ...nodeNamed(name, { [mark]: 'upgrade' }), spec: { unschedulable: true } }, signal);
-    }),
-});
+export const cordonStepId = (name: string) => `cordon/${name}`;
+export const uncordonStepId = (name: string) => `uncordon/${name}`;
+
+/**
+ * Kubernetes sends no new pods to the node. One that somebody else has cordoned stays theirs, and gets only our mark: by that every later run knows
+ * that the machine was begun, and not seen back.
+ */
+export const cordonForUpgrade = (name: string, kube: UseKube, after: readonly string[]): Step =>
+  defineStep<KubeObject>({
+    id: cordonStepId(name),
+    title: `Kubernetes sends no pods to ${name}`,
+    machine: name,
+    after,
+    timeout: minutes(30),
+    check: (_past, signal) =>
+      kube(async (client) => {
+        const node = await client.get('v1', 'Node', name, undefined, signal);
+        if (node === undefined || (isCordoned(node) && isOurs(node))) return done;
+        return todo(isCordoned(node) ? 'was cordoned by somebody else' : 'pods may be sent to it', { found: node });
+      }),
+    apply: (node, signal) =>
+      kube(async (client) => {
+        const why = failureOf(node);
+        const marked = nodeNamed(name, { [mark]: 'upgrade', ...(why === undefined ? {} : { [failureMark]: why }) });
+        await client.apply(isCordoned(node) ? marked : { ...marked, spec: { unschedulable: true } }, signal);
+      }),
+  });
 
 /** The new system of a machine did not come up: no pods are sent to it, and its node says why until somebody brings it back. */
 export async function cordonFailed(client: KubeClient, name: string, why: string, signal: AbortSignal): Promise<void> {
@@ -37,9 +47,17 @@ export async function cordonFailed(client: KubeClient, name: string, why: string
   await client.apply({ ...nodeNamed(name, marks), spec: { unschedulable: true } }, signal);
 }
 
-/** Pods may be sent to the node again once its DaemonSets are ready, unless somebody else has cordoned it. */
-export const uncordonAfterUpgrade = (name: string, kube: UseKube, after: readonly string[]): Step => ({
-  id: `uncordon/${name}`,
+/**
+ * Pods may be sent to the node again once its DaemonSets are ready, unless somebody else has cordoned it. One whose upgrade has failed stays
+ * as it is, but for an operation that has mended that.
+ */
+export const uncordonAfterUpgrade = (
+  name: string,
+  kube: UseKube,
+  after: readonly string[],
+  { isMended = false } = {},
+): Step => ({
+  id: uncordonStepId(name),
   title: `Kubernetes may send pods to ${name} again`,
   machine: name,
   after,
@@ -48,7 +66,8 @@ export const uncordonAfterUpgrade = (name: string, kube: UseKube, after: readonl
   check: (_past, signal) =>
     kube(async (client) => {
       const node = await client.get('v1', 'Node', name, undefined, signal);
-      return node === undefined || !isOurs(node) ? done : todo('was cordoned by Rackwright');
+      const isOpen = node !== undefined && isOurs(node) && (isMended || failureOf(node) === undefined);
+      return isOpen ? todo('was cordoned by Rackwright') : done;
     }),
   apply: (_found, signal) => kube((client) => uncordon(client, name, signal)),
 });
@@ -57,9 +76,9 @@ export const uncordonAfterUpgrade = (name: string, kube: UseKube, after: readonl
 export const cordonedNodes = async (client: KubeClient, signal: AbortSignal): Promise<readonly KubeObject[]> =>
   (await client.list('v1', 'Node', undefined, signal)).filter(isOurs);
 
-/** Their names. */
-export const cordonedForUpgrade = async (client: KubeClient, signal: AbortSignal): Promise<readonly string[]> =>
-  (await cordonedNodes(client, signal)).map(({ metadata }) => metadata.name);
+/** Why the upgrade of a node has failed; `undefined` when none has. */
+export const failureOf = (node: KubeObject | undefined): string | undefined =>
+  node?.metadata.annotations?.[failureMark];
 
 /** Fields that we gave before and give no more go away; those of others stay (server-side apply). */
 export async function uncordon(client: KubeClient, name: string, signal: AbortSignal): Promise<void> {

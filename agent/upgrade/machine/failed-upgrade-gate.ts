@@ -2,7 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { upgradeStepId } from '../../../rack/memory/machine-past.ts';
-import { failureMark } from './cordon-for-upgrade.ts';
+import { failureMark, failureOf } from './cordon-for-upgrade.ts';
 
 const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrade-failed-elsewhere', {
   kind: 'operator',
@@ -23,8 +23,7 @@ export const failedUpgradeGate = (
   isFinal: true,
   check: (_found, signal) =>
     kube(async (client) => {
-      const node = await client.get('v1', 'Node', name, undefined, signal);
-      const why = node?.metadata.annotations?.[failureMark];
+      const why = failureOf(await client.get('v1', 'Node', name, undefined, signal));
       return why === undefined || isRetried(name) ? pass : stop(failedElsewhere({ name, why }));
     }),
 });

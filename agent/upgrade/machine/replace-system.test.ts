@@ -14,7 +14,15 @@ function stepFor(see: () => Partial<TalosObservation>) {
   const kept: string[] = [];
   const clock = new VirtualClock();
   const step = replaceSystem({
-    ...{ entry, clock, after: [], gates: [], target: { version: 'v1.13.9', image: 'installer:v1.13.9' } },
+    ...{
+      entry,
+      clock,
+      after: [],
+      gates: [],
+      lastGates: [],
+      hasGoneBack: () => false,
+      target: { version: 'v1.13.9', image: 'installer:v1.13.9' },
+    },
     find: async () => ({ mode: 'configured', stage: 'running', bootMark: 'before', ...see() }) as TalosObservation,
     talos: async () => ({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }) as never,
     keepEvidence: async (_entry, why) => {

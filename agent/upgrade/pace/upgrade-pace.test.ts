@@ -6,7 +6,7 @@ const named = (name: string) => ({ name, role: name.startsWith('cp') ? 'controlp
 const machines = ['cp-1', 'cp-2', 'w-1', 'w-2', 'w-3', 'w-4', 'w-5'].map(named);
 const waves = (more: Partial<Waves>) =>
   wavesOf(machines, {
-    ...{ canary: undefined, workers: { count: 1 }, allWorkers: 5, isAlone: () => false },
+    ...{ canary: undefined, workers: { count: 1 }, allWorkers: 5, begun: [], isAlone: () => false },
     ...more,
   }).map((wave) => wave.map(({ name }) => name).join('+'));
 
@@ -23,6 +23,17 @@ describe('wavesOf', () => {
 
   it('takes the canary first, and by itself', () => {
     expect(waves({ canary: 'w-3', workers: { count: 4 } })).toEqual(['w-3', 'cp-1', 'cp-2', 'w-1+w-2+w-4+w-5']);
+  });
+
+  it('takes first what an earlier run has begun, whoever is the canary now', () => {
+    const begun = ['w-2', 'w-4'];
+    expect(waves({ begun, canary: 'w-1', workers: { count: 9 } })).toEqual([
+      'w-2+w-4',
+      'w-1',
+      'cp-1',
+      'cp-2',
+      'w-3+w-5',
+    ]);
   });
 
   it('takes a machine that may hold copies of volumes beside no other', () => {

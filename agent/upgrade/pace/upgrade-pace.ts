@@ -17,6 +17,8 @@ export interface UpgradePace {
 export interface Waves extends Pick<UpgradePace, 'canary' | 'workers'> {
   /** All workers of the cluster, of which a share is a share. */
   readonly allWorkers: number;
+  /** Machines that an earlier run has not brought to their end. */
+  readonly begun: readonly string[];
   /** Machines that must not be missed together with any other. */
   readonly isAlone: (name: string) => boolean;
 }
@@ -25,7 +27,15 @@ export interface Waves extends Pick<UpgradePace, 'canary' | 'workers'> {
  * Machines that go down together, in the order of `machines`. The canary, every control plane, and whoever may have copies of volumes
  * go by themselves: what is asked before one goes down is not true any more when another one has just gone.
  */
-export function wavesOf(
+export function wavesOf(machines: readonly MachineSpec[], waves: Waves): readonly (readonly MachineSpec[])[] {
+  // Whatever the flags and the leader of etcd are by now: one that has failed has to stop the run before another one is touched.
+  const { begun = [], rest = [] } = Object.groupBy(machines, ({ name }) =>
+    waves.begun.includes(name) ? 'begun' : 'rest',
+  );
+  return [...inWaves(begun, waves), ...inWaves(rest, waves)];
+}
+
+function inWaves(
   machines: readonly MachineSpec[],
   { canary, workers, allWorkers, isAlone }: Waves,
 ): readonly (readonly MachineSpec[])[] {

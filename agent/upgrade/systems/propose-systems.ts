@@ -1,7 +1,9 @@
 import type { PlannedMachine, PlanView } from '../../../core/plan/plan-view.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import { settingsAfter } from '../../../rack/memory/check-settings.ts';
+import { brokenOffAt } from '../../../rack/memory/last-started.ts';
 import { learnedMinutes } from '../../../rack/memory/learned-minutes.ts';
+import { upgradeStepId } from '../../../rack/memory/machine-past.ts';
 import { askApproval } from '../../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
@@ -11,6 +13,7 @@ import { announceMoves } from '../../drain/announce-moves.ts';
 import { unseenReturns } from '../../storage/volumes-after-return.ts';
 import { askCordoned } from '../ask-cordoned.ts';
 import { installedMachines } from '../installed-machines.ts';
+import { hasGoneBack } from '../machine/upgrade-past.ts';
 import { wavesOf } from '../pace/upgrade-pace.ts';
 import { ensureReleaseReady } from '../release/ensure-release-ready.ts';
 import { ensureOneStep, isBehind } from '../release/upgrade-path.ts';
@@ -37,8 +40,12 @@ export async function proposeSystems(
   );
   for (const { entry, observation } of behind) ensureOneStep(entry.name, observation.version, target.version);
   // One that has the new system already may still be cordoned by a run that was ended there.
-  const cordoned = await askCordoned(rack);
-  const unseen = unseenReturns(spec, rack.journal);
+  const cordoned = (await askCordoned(rack)).map(({ metadata }) => metadata.name);
+  const isSoakOpen = options.pace.soak > 0 && behind.length > 0;
+  const unseen = [
+    ...unseenReturns(spec, rack.journal),
+    isSoakOpen ? brokenOffAt(rack.journal, upgradeStepId) : undefined,
+  ];
   const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
     cordoned.includes(name) || (unseen.includes(name) && runsTarget(observation, target));
   const going = seen.filter((one) => behind.includes(one) || isOpen(one));
@@ -49,6 +56,9 @@ export async function proposeSystems(
   const waves = wavesOf(machines, {
     ...options.pace,
     allWorkers: installedMachines(rack, []).filter(({ role }) => role === 'worker').length,
+    begun: going
+      .filter((one) => isOpen(one) || rack.memory.upgradeOf(one.entry.name).isUncertain)
+      .map(({ entry }) => entry.name),
     isAlone: (name) => going.some((one) => one.entry.name === name && mayHaveDrbd(one)),
   });
   const plan = upgradePlan(waves, upgradeSite(rack, options));
@@ -64,7 +74,7 @@ export async function proposeSystems(
     },
     assumed: undefined,
     plan: () => plan,
-    ask: () => approveUpgrade(rack, { view, names: booting.map(({ name }) => name), options, target }),
+    ask: () => approveUpgrade(rack, { view, behind, options, target }),
     done: `${machines.map(({ name }) => name).join(', ')} run${machines.length === 1 ? 's' : ''} Talos ${systemName(target)}`,
   };
 }
@@ -96,23 +106,25 @@ async function approveUpgrade(
   rack: OpenRack,
   {
     view,
-    names,
+    behind,
     options,
     target,
   }: {
     readonly view: PlanView;
-    readonly names: readonly string[];
+    readonly behind: readonly SeenMachine[];
     readonly options: Pick<UpgradeOptions, 'approval'>;
     readonly target: UpgradeTarget;
   },
 ): Promise<undefined> {
-  const { memory } = rack;
-  if (names.length === 0 || names.some((name) => memory.upgradeOf(name).isUncertain)) return;
+  const { memory, journal } = rack;
+  const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
+    memory.upgradeOf(name).isUncertain || hasGoneBack(journal, name, observation);
+  const again = behind.filter((one) => memory.upgradeOf(one.entry.name).isConfirmed && !isOpen(one));
+  // Who was upgraded before and not let go again was in no plan that is broken off.
+  if (again.length === 0 && (behind.length === 0 || behind.some(isOpen))) return;
   const by = await askApproval(view, [], options.approval);
   await keepSettings(rack, by, view.digest);
-  for (const name of names) {
-    if (memory.upgradeOf(name).isConfirmed) await memory.allowUpgrade(name, `to ${systemName(target)}, by ${by}`);
-  }
+  for (const { entry } of again) await memory.allowUpgrade(entry.name, `to ${systemName(target)}, by ${by}`);
 }
 
 async function keepSettings({ memory, options }: OpenRack, by: string, plan = 'none'): Promise<void> {

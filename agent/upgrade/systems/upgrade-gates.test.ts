@@ -21,10 +21,12 @@ interface World {
   readonly holder: string | undefined;
   /** What the node of cp-1 says of an upgrade that failed. */
   readonly failure: string | undefined;
+  /** What is wrong with the API servers of the other control planes. */
+  readonly apiProblem: string | undefined;
 }
 const healthy: World = {
   ...{ entries: { booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }, away: [], etcd: {}, drbd: [] },
-  ...{ holder: undefined, failure: undefined },
+  ...{ holder: undefined, failure: undefined, apiProblem: undefined },
 };
 
 /** What people of other tools complained about, and the gates that keep it from happening here. */
@@ -65,6 +67,11 @@ const complaints: readonly {
     when: { away: ['cp-2'] },
   },
   {
+    complaint: 'the last API server that worked went down with its machine, while all nodes were Ready',
+    gates: ['api-survives'],
+    when: { apiProblem: 'is Running: CrashLoopBackOff' },
+  },
+  {
     complaint: 'system-upgrade-controller#282: the next machine was drained before the last one was back',
     gates: ['neighbours'],
     when: { away: ['node-1'] },
@@ -85,9 +92,19 @@ const { signal } = new AbortController();
 const [entry] = spec.machines;
 
 /** Of the step that takes cp-1 down; nothing else of the plan is asked. */
-const gatesOf = ({ kube, clock, askEtcd }: { kube: UseKube; clock: VirtualClock; askEtcd: UpgradeSite['askEtcd'] }) => {
+const gatesOf = ({
+  kube,
+  clock,
+  askEtcd,
+  talos,
+}: {
+  kube: UseKube;
+  clock: VirtualClock;
+  askEtcd: UpgradeSite['askEtcd'];
+  talos?: unknown;
+}) => {
   const site = {
-    ...{ spec, clock, askEtcd, cluster: { kube }, claim: clusterClaim({ kube, clock, own: 'us' }) },
+    ...{ spec, clock, askEtcd, cluster: { kube, talos }, claim: clusterClaim({ kube, clock, own: 'us' }) },
     ...{ target: { version: 'v1.13.9', image: '' }, backup: { newest: undefined }, soak: 0 },
     isRetried: () => false,
   } as unknown as UpgradeSite;
@@ -96,7 +113,7 @@ const gatesOf = ({ kube, clock, askEtcd }: { kube: UseKube; clock: VirtualClock;
 
 /** Ids of the gates that do not let the machine go. */
 async function objections(when: Partial<World>): Promise<readonly string[]> {
-  const { entries, away, etcd, drbd, holder, failure } = { ...healthy, ...when };
+  const { entries, away, etcd, drbd, holder, failure, apiProblem } = { ...healthy, ...when };
   const clock = new VirtualClock();
   const nodes = spec.machines.map(({ name }) => ({
     ...{ apiVersion: 'v1', kind: 'Node', metadata: { name } },
@@ -115,7 +132,8 @@ async function objections(when: Partial<World>): Promise<readonly string[]> {
   const members = spec.machines.flatMap(({ name, role }, at) =>
     role === 'controlplane' ? [{ ...member, id: BigInt(at), hostname: name, ...(name === 'cp-3' ? etcd : {}) }] : [],
   );
-  const gates = gatesOf({ kube, clock, askEtcd: async () => ({ members, problems: [], doubts: [] }) });
+  const talos = async () => ({ staticPods: [{ name: 'kube-system/kube-apiserver', problem: apiProblem }] });
+  const gates = gatesOf({ kube, clock, talos, askEtcd: async () => ({ members, problems: [], doubts: [] }) });
   const image = { extensions: ['drbd'] };
   const disks = observationOf(1).disks.concat(drbd.map((name) => ({ ...observationOf(1).disks[0]!, name })));
   const observation = { ...observationOf(1), mode: 'configured', image, disks } as unknown as TalosObservation;

@@ -1,24 +1,19 @@
-import { done, type Plan, type Step } from '../../../core/plan/step.ts';
+import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { mendSettings } from '../../../installer/steps/mend-settings.ts';
 import type { ClusterClaim } from '../../../rack/access/cluster-claim.ts';
 import type { KeepConfig } from '../../../rack/memory/config-keeper.ts';
 import { type BackUpFirst, backUpFirst } from '../../backup/back-up-first.ts';
 import type { Allowances } from '../../gates/allowances.ts';
-import { goingDownGates } from '../../gates/going-down-gates.ts';
-import { volumesAfterReturn } from '../../storage/volumes-after-return.ts';
-import { uncordonAfterUpgrade } from '../machine/cordon-for-upgrade.ts';
-import { emptyMachine } from '../machine/empty-machine.ts';
-import { failedUpgradeGate } from '../machine/failed-upgrade-gate.ts';
 import { fetchInstaller } from '../machine/fetch-installer.ts';
 import type { KeepEvidence } from '../machine/keep-evidence.ts';
-import { replaceSystem } from '../machine/replace-system.ts';
+import type { ReplaceSystem } from '../machine/replace-system.ts';
 import { type SettleUpgrade, settleUpgrade } from '../machine/settle-upgrade.ts';
 import type { UpgradePace } from '../pace/upgrade-pace.ts';
 import { waitForWindow } from '../pace/wait-for-window.ts';
-import { runsTarget, type UpgradeTarget } from './upgrade-target.ts';
+import { wayOf } from './machine-way.ts';
+import type { UpgradeTarget } from './upgrade-target.ts';
 
 export interface UpgradeSite
   extends Omit<SettleUpgrade, 'entry' | 'after'>,
@@ -31,8 +26,9 @@ export interface UpgradeSite
   readonly keepEvidence: KeepEvidence;
   readonly keepConfig: KeepConfig;
   readonly tell: (remark: string) => void;
-  /** Whether a machine was told to take its new system, and nobody has seen how that ended. */
+  /** Whether a machine was told to take its new system, and was not given back to the cluster since. */
   readonly isBegun: (name: string) => boolean;
+  readonly hasGoneBack: ReplaceSystem['hasGoneBack'];
   /** Whether the operator lets a machine be upgraded again that has failed. */
   readonly isRetried: (name: string) => boolean;
 }
@@ -60,7 +56,7 @@ export function upgradePlan(waves: readonly (readonly MachineSpec[])[], site: Up
     steps.push(...ways.flat());
     before = idsOf(ways.flatMap((way) => way.slice(-1)));
     if (soak === 0 || at === waves.length - 1) continue;
-    const soaked = wave.map((entry) => staysWell(entry, site, before));
+    const soaked = wave.flatMap((entry) => soakFor(entry, site, before));
     steps.push(...soaked);
     before = idsOf(soaked);
   }
@@ -84,39 +80,18 @@ export const windowFor = (
 ): readonly Step[] =>
   window === undefined ? [] : [waitForWindow({ name, after, window, clock, isBegun: () => isBegun(name) })];
 
-const staysWell = (entry: MachineSpec, site: UpgradeSite, after: readonly string[]): Step => ({
-  ...settleUpgrade({ ...site, entry, after, steadyFor: site.soak }),
-  id: `soak/${entry.name}`,
-  title: `${entry.name} stays well for ${site.soak / minutes(1)} minutes`,
-});
-
-/** A newer Talos may want of a config what the one before did not know: a probe, where there is no gateway. */
-const mendFor = (entry: MachineSpec, site: UpgradeSite, after: readonly string[]): Step => ({
-  ...mendSettings({ ...site, after, talos: site.cluster.talos, spec: { ...site.spec, machines: [entry] } }),
-  id: `mend/${entry.name}`,
-  title: `The settings of ${entry.name} fit its new Talos`,
-  machine: entry.name,
-});
-
-/** The steps of one machine, each after the one before it. `beside`: those that go down with it. */
-function wayOf(
+/** A machine has to stay well for as long as the operator wants, if he does. */
+export const soakFor = (
   entry: MachineSpec,
-  site: UpgradeSite,
-  { after, beside }: { readonly after: readonly string[]; readonly beside: readonly string[] },
-): readonly Step[] {
-  const { name } = entry;
-  const { target, cluster, find } = site;
-  const { kube, talos } = cluster;
-  const gates = [...goingDownGates(entry, site, beside), failedUpgradeGate(name, { ...site, kube })];
-  // A machine that runs the new system already is not emptied once more by a run that goes on.
-  const unlessThere = (step: Step): Step => ({
-    ...step,
-    check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
-  });
-  const emptied = emptyMachine(entry, site, after, beside).map(unlessThere);
-  const replace = replaceSystem({ ...site, entry, talos, gates, after: idsOf(emptied.slice(-1)) });
-  const mend = mendFor(entry, site, [replace.id]);
-  const settle = settleUpgrade({ ...site, entry, after: [mend.id] });
-  const uncordon = uncordonAfterUpgrade(name, kube, [settle.id]);
-  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
-}
+  site: Omit<SettleUpgrade, 'entry' | 'after'> & Pick<UpgradePace, 'soak'>,
+  after: readonly string[],
+): readonly Step[] =>
+  site.soak === 0
+    ? []
+    : [
+        {
+          ...settleUpgrade({ ...site, entry, after, steadyFor: site.soak }),
+          id: `soak/${entry.name}`,
+          title: `${entry.name} stays well for ${site.soak / minutes(1)} minutes`,
+        },
+      ];

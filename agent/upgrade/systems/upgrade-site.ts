@@ -5,6 +5,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { backupSite } from '../../backup/backup-site.ts';
 import type { Allowances } from '../../gates/allowances.ts';
 import { evidenceKeeper } from '../machine/keep-evidence.ts';
+import { hasGoneBack, isOnTrial } from '../machine/upgrade-past.ts';
 import type { UpgradePace } from '../pace/upgrade-pace.ts';
 import type { UpgradeSite } from './upgrade-plan.ts';
 import { upgradeTarget } from './upgrade-target.ts';
@@ -17,7 +18,7 @@ export function upgradeSite(
   rack: OpenRack,
   { offlineBecause, outageBecause, pace }: Allowances & { readonly pace: UpgradePace },
 ): UpgradeSite {
-  const { watch, cluster, claim, options, ports, memory } = rack;
+  const { watch, cluster, claim, options, ports, journal } = rack;
   const { spec } = options.rackFile;
   return {
     ...pace,
@@ -34,7 +35,8 @@ export function upgradeSite(
     keepEvidence: evidenceKeeper(rack),
     keepConfig: configKeeper(spec, rack),
     tell: (reason) => options.emit({ type: 'plan.doubted', reason }),
-    isBegun: (name) => memory.upgradeOf(name).isUncertain,
+    isBegun: (name) => isOnTrial(journal, name),
+    hasGoneBack: (name, observation) => hasGoneBack(journal, name, observation),
     isRetried: (name) => options.retry.includes(upgradeStepId(name)),
   };
 }

@@ -1,6 +1,5 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import type { RackJob } from '../../../rack/run/run-on-rack.ts';
@@ -18,8 +17,6 @@ export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
   async steps(rack) {
     const { spec } = options.rackFile;
     if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
-    const { canary } = options.pace;
-    for (const name of [...options.only, ...(canary === undefined ? [] : [canary])]) ensureMachine(spec, name);
     return upgradePlan([spec.machines], upgradeSite(rack, options));
   },
   async work(rack) {

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import { askGates, pass } from '../../../core/plan/gate.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
+import { noAnswer } from '../../../rack/machines/machine-faults.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { wayOf } from './machine-way.ts';
+import type { UpgradeSite } from './upgrade-plan.ts';
+
+const entry = spec.machines[0]!;
+const never = { uncertain: false, confirmed: false };
+const { signal } = new AbortController();
+const [old, next] = ['Talos-v1.13.8.efi', 'Talos-v1.13.9.efi'];
+
+/** The way of cp-1 from v1.13.8 to v1.13.9, while it is seen like this. */
+function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
+  const clock = new VirtualClock();
+  const frozen: string[] = [];
+  const site = {
+    ...{ spec, clock, cluster: {}, claim: { gate: { check: async () => pass } } },
+    target: { version: 'v1.13.9', image: '' },
+    find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
+    keepEvidence: async (_entry: unknown, why: string) => void frozen.push(why),
+    ...more,
+  } as unknown as UpgradeSite;
+  const way = wayOf(entry, site, { after: [], beside: [entry.name] });
+  const step = (kind: string) => way.find(({ id }) => id === `${kind}/${entry.name}`)!;
+  const ask = (kind: string, gate: string) =>
+    askGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], undefined, signal);
+  return { clock, frozen, step, ask };
+}
+
+describe.each(['mend', 'settle'])('the step %s, after the new system has answered', (kind) => {
+  it('talm#175: takes no healthy machine for upgraded that has gone back to its old system', async () => {
+    const { step, frozen } = wayFor(() => ({}));
+    await expect(step(kind).check(never, signal)).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
+    expect(frozen).toHaveLength(1);
+  });
+
+  it('freezes a machine that falls silent, before its own time is over', async () => {
+    const { step, clock, frozen } = wayFor(() => {
+      throw noAnswer({ name: entry.name, silent: [entry.address], reasons: [] });
+    });
+    await expect(step(kind).check(never, signal)).rejects.toMatchObject({ kind: 'environment' });
+    await clock.sleep(minutes(26));
+    await expect(step(kind).check(never, signal)).rejects.toMatchObject({ code: 'agent/not-back', exitCode: 7 });
+    expect([frozen.length, step(kind).timeout > minutes(26)]).toEqual([1, true]);
+  });
+});
+
+describe('the way of a machine', () => {
+  it('empties none that Talos does not call ready', async () => {
+    const { ask } = wayFor(() => ({ unmetConditions: ['time: time is not synced'] }));
+    expect(await ask('cordon', 'machine-well')).toEqual({
+      kind: 'wait',
+      reason: 'cp-1 waits for time: time is not synced',
+    });
+    expect(await wayFor(() => ({ unmetConditions: [] })).ask('cordon', 'machine-well')).toMatchObject(pass);
+  });
+
+  it('gives no pods to one whose next boot takes another system than the one that runs', async () => {
+    const { ask } = wayFor(() => ({}), { cluster: { talos: async () => ({ booted: old, next }) } });
+    expect(await ask('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
+  });
+
+  it.each([
+    { what: 'boots a control plane when etcd is still well', isHealthy: true, calls: ['write', 'reboot'] },
+    { what: 'boots no control plane when another member has failed', isHealthy: false, calls: ['write'] },
+  ])('$what behind its installer', async ({ isHealthy, calls }) => {
+    const called: string[] = [];
+    const client = {
+      lifecycleUpgrade: async () => void called.push('write'),
+      etcdForfeitLeadership: async () => undefined,
+      reboot: async () => void called.push('reboot'),
+    };
+    const members = ['cp-1', 'cp-2', 'cp-3'].map((hostname) => ({
+      hostname,
+      isHealthy: hostname !== 'cp-3' || isHealthy,
+    }));
+    const { step } = wayFor(() => ({}), {
+      cluster: { talos: (_entry: unknown, use: (one: unknown) => unknown) => use(client) },
+      askEtcd: async () => ({ members, problems: [] }),
+    });
+    const applied = step('upgrade').apply?.({ observation: { version: 'v1.13.8' }, isWritten: false }, signal);
+    if (isHealthy) await applied;
+    else await expect(applied).rejects.toMatchObject({ code: 'agent/boot-held', kind: 'environment' });
+    expect(called).toEqual(calls);
+  });
+});
