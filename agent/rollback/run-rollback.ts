@@ -6,7 +6,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
 import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
-import { rollbackStepId } from '../../rack/memory/machine-past.ts';
+import { rollbackStepId, upgradeStepId } from '../../rack/memory/machine-past.ts';
 import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../rack/run/estimate-steps.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
@@ -23,7 +23,6 @@ import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { giveBackCordons } from '../upgrade/give-back-cordons.ts';
 import { cordonForUpgrade, uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
-import { systemBefore } from '../upgrade/machine/upgrade-past.ts';
 import { lookAtSystems } from '../upgrade/systems/look-at-systems.ts';
 import { upgradeSite } from '../upgrade/systems/upgrade-site.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../upgrade/systems/upgrade-target.ts';
@@ -123,13 +122,12 @@ function rollbackPlan(
   return [...before, back, ...open([back.id])];
 }
 
-/** Talos may have made the old system its default by itself: a rollback would lead forth to the broken one then. */
+/** Talos, or a rollback that was broken off later, may have made the old system the default: a rollback would lead forth to the broken one then. */
 async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: MachineSpec): Promise<boolean> {
   const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
   const isUnderWay = journal.pastOf(rollbackStepId(entry.name)).uncertain;
-  return (
-    !isUnderWay && next !== undefined && next.toLowerCase() === systemBefore(journal, entry.name)?.entry?.toLowerCase()
-  );
+  const before = journal.pastOf(upgradeStepId(entry.name)).memory?.['entry'];
+  return !isUnderWay && next !== undefined && next.toLowerCase() === before?.toLowerCase();
 }
 
 /** Pods on a node that does not answer Kubernetes never end there: nobody waits for them. */

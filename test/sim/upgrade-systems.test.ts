@@ -106,7 +106,8 @@ describe('rackwright upgrade', () => {
       // What Talos does by itself when its new system fails behind the start of its API.
       const machine = site.rack.machine('node-1');
       await machine.powerOff();
-      machine.disks.find(({ install }) => install !== undefined)!.install!.boot.rollBack();
+      const { boot } = machine.disks.find(({ install }) => install !== undefined)!.install!;
+      boot.rollBack();
       machine.powerOn();
       expectExit(await site.run(command), 7, 'agent/fell-back');
       expectExit(await site.run([...command, '--only', 'config']), 0);
@@ -114,5 +115,10 @@ describe('rackwright upgrade', () => {
 
       expectExit(await site.run([...command, '--machine', 'node-1', '--retry', 'upgrade/node-1']), 0);
       expect([await cordoned(), written()]).toEqual([[], [0, 2]]);
+      // The same once more, as behind Ctrl-C, does not lead forth again.
+      for (const _ of [1, 2]) {
+        expectExit(await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']), 0);
+        expect(boot.running).toBe('Talos-v1.13.8.efi');
+      }
     }));
 });

@@ -19,7 +19,7 @@ async function journalWith(...since: readonly string[]) {
 }
 
 describe('a machine whose new system has answered', () => {
-  it('has gone back when it runs the old one before it was given pods again, and rollback knows which that is', async () => {
+  it('has gone back when it runs the old one before it was given pods again, and the boot menu is told which that is', async () => {
     const journal = await journalWith('cordon/w-1', 'uncordon/w-2');
     expect(hasGoneBack(journal, 'w-1', old)).toBe(true);
     expect(systemBefore(journal, 'w-1')).toEqual({ version: 'v1.13.8', entry: 'Talos-v1.13.8.efi' });

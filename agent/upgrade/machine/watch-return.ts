@@ -84,12 +84,18 @@ export async function noteFallback(
   return fault;
 }
 
-/** As `findReturning`, once the new system has answered: it may still fail before it is ready, and the old one would look healthy. */
-export function findOnNewSystem(watch: WatchReturn): FindMachine {
-  const find = findReturning(watch);
+/**
+ * As `findReturning`, for the steps behind the boot: the new system may still fail before it is ready, and the old one would look healthy. A dry
+ * run also asks them of a machine that nobody has begun.
+ */
+export function findOnNewSystem(watch: WatchReturn, isBegun: (name: string) => boolean): FindMachine {
+  const findTold = findReturning(watch);
+  let hasAnswered = false;
   return async (entry, signal) => {
-    const observation = await find(entry, signal);
-    if (!runsTarget(observation, watch.target)) throw await noteFallback(watch, observation);
+    const isTold = hasAnswered || isBegun(entry.name);
+    const observation = await (isTold ? findTold : watch.find)(entry, signal);
+    if (runsTarget(observation, watch.target)) hasAnswered = true;
+    else if (isTold) throw await noteFallback(watch, observation);
     return observation;
   };
 }

@@ -11,7 +11,7 @@ import type { UpgradeSite } from './upgrade-plan.ts';
 const entry = spec.machines[0]!;
 const never = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
-const [old, next] = ['Talos-v1.13.8.efi', 'Talos-v1.13.9.efi'];
+const entries = { booted: 'Talos-v1.13.9.efi', next: 'Talos-v1.13.10.efi' };
 
 /** The way of cp-1 from v1.13.8 to v1.13.9, while it is seen like this. */
 function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
@@ -21,6 +21,7 @@ function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
     ...{ spec, clock, cluster: {}, claim: { gate: { check: async () => pass } } },
     target: { version: 'v1.13.9', image: '' },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
+    isBegun: () => true,
     keepEvidence: async (_entry: unknown, why: string) => void frozen.push(why),
     ...more,
   } as unknown as UpgradeSite;
@@ -50,6 +51,11 @@ describe.each(['mend', 'settle'])('the step %s, after the new system has answere
 });
 
 describe('the way of a machine', () => {
+  it('tells a dry run of no fallback of one that nobody has begun', async () => {
+    const { step, frozen } = wayFor(() => ({ stage: 'booting' }), { isBegun: () => false });
+    expect([(await step('settle').check(never, signal)).kind, frozen]).toEqual(['blocked', []]);
+  });
+
   it('empties none that Talos does not call ready', async () => {
     const { ask } = wayFor(() => ({ unmetConditions: ['time: time is not synced'] }));
     expect(await ask('cordon', 'machine-well')).toEqual({
@@ -60,7 +66,7 @@ describe('the way of a machine', () => {
   });
 
   it('gives no pods to one whose next boot takes another system than the one that runs', async () => {
-    const { ask } = wayFor(() => ({}), { cluster: { talos: async () => ({ booted: old, next }) } });
+    const { ask } = wayFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
     expect(await ask('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
   });
 

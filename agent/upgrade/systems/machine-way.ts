@@ -1,4 +1,4 @@
-import type { Gate } from '../../../core/plan/gate.ts';
+import { type Gate, pass } from '../../../core/plan/gate.ts';
 import { done, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
@@ -43,7 +43,7 @@ export function wayOf(
     .map(unlessThere);
   const empty = emptied.slice(-1).map(({ id }) => id);
   const replace = replaceSystem({ ...site, entry, talos, gates, lastGates, after: empty });
-  const onNewSystem = { ...site, find: findOnNewSystem({ ...site, entry }) };
+  const onNewSystem = { ...site, find: findOnNewSystem({ ...site, entry }, site.isBegun) };
   const mend = mendFor(entry, onNewSystem, [replace.id]);
   const settle = settleUpgrade({ ...onNewSystem, entry, after: [mend.id] });
   const uncordon = behind(nextBootGate(entry, site), uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true }));
@@ -70,12 +70,14 @@ function mendFor(entry: MachineSpec, site: UpgradeSite, after: readonly string[]
 }
 
 /** Who puts `talos.version` back behind a failed upgrade has a machine that runs it, and whose next boot may take the broken system. */
-function nextBootGate(entry: MachineSpec, { cluster }: UpgradeSite): Gate {
+function nextBootGate(entry: MachineSpec, { cluster, find, target }: UpgradeSite): Gate {
   const gate = bootEntryGate(entry.name);
   return {
     ...gate,
     holdsLater: true,
     async check(_found, signal) {
+      // A dry run asks before the boot, when what waits may be ours.
+      if (!runsTarget(await find(entry, signal), target)) return pass;
       const entries = await cluster.talos(entry, (client) => readBootEntries(client, { signal }));
       return gate.check({ entries, isWritten: false }, signal);
     },
