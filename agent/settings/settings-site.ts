@@ -8,8 +8,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { connectTalos, type TalosClient, type TalosSecrets } from '../../talos/index.ts';
 import type { Allowances } from '../gates/allowances.ts';
 import type { UpgradePace } from '../upgrade/pace/upgrade-pace.ts';
-import type { UpgradeSite } from '../upgrade/systems/upgrade-plan.ts';
-import { upgradeSite } from '../upgrade/systems/upgrade-site.ts';
+import { type UpgradeSite, upgradeSite } from '../upgrade/systems/upgrade-site.ts';
 
 /** What bringing settings to machines reaches out to. */
 export interface SettingsSite

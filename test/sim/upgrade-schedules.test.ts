@@ -189,7 +189,9 @@ describe('an upgrade takes no second control plane down, and installs nothing tw
       'whatever goes wrong',
       () =>
         fc.assert(
-          fc.asyncProperty(schedules, async (schedule) => void (await live(schedule))),
+          fc.asyncProperty(schedules, async (schedule) => {
+            await live(schedule);
+          }),
           { seed: 20_260_102, numRuns: 30 },
         ),
       timeout * 10,

@@ -87,7 +87,8 @@ describe('rackwright upgrade', () => {
       const command = ['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
       const cordoned = async () => {
         const kube = connectKube((await site.file('demo.kubeconfig')).text);
-        const nodes = await kube.list('v1', 'Node').finally(() => kube.close());
+        const nodes = await kube.list('v1', 'Node');
+        await kube.close();
         return nodes.filter(isCordoned).map(({ metadata }) => metadata.name);
       };
       const written = () =>

@@ -6,7 +6,7 @@ import { observationOf, healthySpec as spec } from '../../../installer/checks/te
 import { noAnswer } from '../../../rack/machines/machine-faults.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { wayOf } from './machine-way.ts';
-import type { UpgradeSite } from './upgrade-plan.ts';
+import type { UpgradeSite } from './upgrade-site.ts';
 
 const entry = spec.machines[0]!;
 const never = { uncertain: false, confirmed: false };

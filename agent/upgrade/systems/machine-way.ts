@@ -15,7 +15,7 @@ import { machineWellGate } from '../machine/machine-well-gate.ts';
 import { replaceSystem } from '../machine/replace-system.ts';
 import { settleUpgrade } from '../machine/settle-upgrade.ts';
 import { findOnNewSystem } from '../machine/watch-return.ts';
-import type { UpgradeSite } from './upgrade-plan.ts';
+import type { UpgradeSite } from './upgrade-site.ts';
 import { runsTarget } from './upgrade-target.ts';
 
 /** The steps of one machine, each after the one before it. `beside`: those that go down with it. */

@@ -9,7 +9,8 @@ import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { BootEntries } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { failureMark } from '../machine/cordon-for-upgrade.ts';
-import { type UpgradeSite, upgradePlan } from './upgrade-plan.ts';
+import { upgradePlan } from './upgrade-plan.ts';
+import type { UpgradeSite } from './upgrade-site.ts';
 
 /** A cluster right before cp-1 goes down for its upgrade. */
 interface World {

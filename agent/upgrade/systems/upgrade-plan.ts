@@ -1,37 +1,13 @@
 import type { Plan, Step } from '../../../core/plan/step.ts';
-import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { ClusterClaim } from '../../../rack/access/cluster-claim.ts';
-import type { KeepConfig } from '../../../rack/memory/config-keeper.ts';
-import { type BackUpFirst, backUpFirst } from '../../backup/back-up-first.ts';
-import type { Allowances } from '../../gates/allowances.ts';
+import { backUpFirst } from '../../backup/back-up-first.ts';
 import { fetchInstaller } from '../machine/fetch-installer.ts';
-import type { KeepEvidence } from '../machine/keep-evidence.ts';
-import type { ReplaceSystem } from '../machine/replace-system.ts';
 import { type SettleUpgrade, settleUpgrade } from '../machine/settle-upgrade.ts';
 import type { UpgradePace } from '../pace/upgrade-pace.ts';
 import { waitForWindow } from '../pace/wait-for-window.ts';
 import { wayOf } from './machine-way.ts';
-import type { UpgradeTarget } from './upgrade-target.ts';
-
-export interface UpgradeSite
-  extends Omit<SettleUpgrade, 'entry' | 'after'>,
-    Allowances,
-    Pick<UpgradePace, 'soak' | 'window'> {
-  readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
-  readonly target: UpgradeTarget;
-  readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
-  readonly backup: Omit<BackUpFirst, 'after'>;
-  readonly keepEvidence: KeepEvidence;
-  readonly keepConfig: KeepConfig;
-  readonly tell: (remark: string) => void;
-  /** Whether a machine was told to take its new system, and was not given back to the cluster since. */
-  readonly isBegun: (name: string) => boolean;
-  readonly hasGoneBack: ReplaceSystem['hasGoneBack'];
-  /** Whether the operator lets a machine be upgraded again that has failed. */
-  readonly isRetried: (name: string) => boolean;
-}
+import type { UpgradeSite } from './upgrade-site.ts';
 
 /**
  * Machines to the system of the rack file, one wave after another: all have the installer first, and etcd is backed up; then for each

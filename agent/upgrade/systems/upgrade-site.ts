@@ -1,14 +1,37 @@
+import type { Clock } from '../../../core/ports.ts';
+import type { ClusterClaim } from '../../../rack/access/cluster-claim.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import type { KeepConfig } from '../../../rack/memory/config-keeper.ts';
 import { configKeeper } from '../../../rack/memory/config-keeper.ts';
 import { upgradeStepId } from '../../../rack/memory/machine-past.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { BackUpFirst } from '../../backup/back-up-first.ts';
 import { backupSite } from '../../backup/backup-site.ts';
 import type { Allowances } from '../../gates/allowances.ts';
-import { evidenceKeeper } from '../machine/keep-evidence.ts';
+import { evidenceKeeper, type KeepEvidence } from '../machine/keep-evidence.ts';
+import type { ReplaceSystem } from '../machine/replace-system.ts';
+import type { SettleUpgrade } from '../machine/settle-upgrade.ts';
 import { hasGoneBack, isOnTrial } from '../machine/upgrade-past.ts';
 import type { UpgradePace } from '../pace/upgrade-pace.ts';
-import type { UpgradeSite } from './upgrade-plan.ts';
-import { upgradeTarget } from './upgrade-target.ts';
+import { type UpgradeTarget, upgradeTarget } from './upgrade-target.ts';
+
+export interface UpgradeSite
+  extends Omit<SettleUpgrade, 'entry' | 'after'>,
+    Allowances,
+    Pick<UpgradePace, 'soak' | 'window'> {
+  readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
+  readonly target: UpgradeTarget;
+  readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
+  readonly backup: Omit<BackUpFirst, 'after'>;
+  readonly keepEvidence: KeepEvidence;
+  readonly keepConfig: KeepConfig;
+  readonly tell: (remark: string) => void;
+  /** Whether a machine was told to take its new system, and was not given back to the cluster since. */
+  readonly isBegun: (name: string) => boolean;
+  readonly hasGoneBack: ReplaceSystem['hasGoneBack'];
+  /** Whether the operator lets a machine be upgraded again that has failed. */
+  readonly isRetried: (name: string) => boolean;
+}
 
 const controlPlanesOf = ({ options }: OpenRack) =>
   options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
