@@ -9,7 +9,7 @@ const suite = (name: string, include: string[], testTimeoutMs: number, hookTimeo
 /** Its tests operate simulated racks by `startSite`. */
 const onRacks = (project: ReturnType<typeof suite>) => ({
   ...project,
-  test: { ...project.test, globalSetup: 'test/sim/bundle-program.ts' },
+  test: { ...project.test, globalSetup: 'test/sim/site/bundle-program.ts' },
 });
 
 /** One project a suite; test/suites.ts says what each needs. No retries: a flaky test is a bug. */

@@ -10,7 +10,7 @@ import { startLinstor } from '../test/lab/linstor/start-linstor.ts';
 import { renderDemoRackFile } from '../test/lab/render-demo-rack-file.ts';
 import { type SimRack, startRack } from '../test/lab/sim-rack.ts';
 import { shareTime } from '../test/lab/time/shared-time.ts';
-import { resizeRackFile, resizeScenario } from '../test/sim/resize-rack.ts';
+import { resizeRackFile, resizeScenario } from '../test/sim/site/resize-rack.ts';
 
 /**
  * `npm run demo`: writes a rack file, switches a simulated rack on, and runs the very command that an operator runs, in
@@ -113,7 +113,7 @@ async function run(argv: readonly string[]): Promise<number> {
   const program =
     time === undefined
       ? ['--import', join(here, 'end-with-demo.js'), join(here, 'rackwright.js')]
-      : [join(here, '../test/sim/rackwright-in-lab.js'), '--'];
+      : [join(here, '../test/sim/site/rackwright-in-lab.js'), '--'];
   const command = spawn(process.execPath, [...program, ...argv, ...clock], {
     cwd: folder,
     env: { ...process.env, ...places },

@@ -83,7 +83,7 @@ export const suites: readonly Suite[] = [
     takesSeconds: 60,
     limitMinutes: 10,
     needs: [],
-    runs: { project: 'sim', files: ['test/sim/example-rack.test.ts'] },
+    runs: { project: 'sim', files: ['test/sim/install/example-rack.test.ts'] },
   },
   {
     name: 'interop',

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { readIdentities } from '../../rack/memory/age-identities.ts';
-import { identityMissing } from '../../rack/memory/secrets-faults.ts';
+import { readIdentities } from '../../rack/memory/sealed/age-identities.ts';
+import { identityMissing } from '../../rack/memory/sealed/secrets-faults.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { backUpEtcd, type EtcdBackup } from './back-up-etcd.ts';
 import type { BackUpFirst } from './back-up-first.ts';

@@ -8,9 +8,9 @@ import { type FindMachine, machineFinder } from '../../rack/machines/choosing/fi
 import { inventoryIn } from '../../rack/machines/observing/inventory-path.ts';
 import { openInventory } from '../../rack/machines/observing/open-inventory.ts';
 import { readTalos } from '../../rack/machines/observing/read-talos.ts';
-import type { ClusterSecrets } from '../../rack/memory/cluster-secrets.ts';
 import { type RackMemory, rackMemory } from '../../rack/memory/rack-memory.ts';
-import { noSecrets } from '../../rack/memory/secrets-faults.ts';
+import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
+import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { connectTalos, type TalosClient, type TalosKeys, type TalosSecrets } from '../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { closingOf, type MachineDifferences } from './difference.ts';

@@ -1,7 +1,7 @@
 import { defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { type CaRotation, trustingBoth } from '../../rack/memory/ca-rotation.ts';
-import { noSecrets } from '../../rack/memory/secrets-faults.ts';
+import { type CaRotation, trustingBoth } from '../../rack/memory/sealed/ca-rotation.ts';
+import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import {
   createAdminKeys,

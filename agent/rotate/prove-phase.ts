@@ -1,7 +1,7 @@
 import { connectKube } from '../../cluster/index.ts';
 import type { Clock, Random } from '../../core/ports.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import type { CaRotation } from '../../rack/memory/ca-rotation.ts';
+import type { CaRotation } from '../../rack/memory/sealed/ca-rotation.ts';
 import { connectTalos, createAdminKeys, createAdminKubeconfig } from '../../talos/index.ts';
 import type { RotationPhase, Side } from './rotation-phases.ts';
 

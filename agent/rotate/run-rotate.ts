@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
-import { authorityWords, rotationUnfinished } from '../../rack/memory/ca-rotation.ts';
+import { authorityWords, rotationUnfinished } from '../../rack/memory/sealed/ca-rotation.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { operate } from '../../rack/run/operate.ts';

@@ -1,7 +1,7 @@
 import { faultFrom } from '../../core/fault.ts';
 import { type Millis, millis, minutes } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { readIdentities } from '../../rack/memory/age-identities.ts';
+import { readIdentities } from '../../rack/memory/sealed/age-identities.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { backupSite, backupsIn } from '../backup/backup-site.ts';
 import { rackBucket } from '../backup/bucket/rack-bucket.ts';

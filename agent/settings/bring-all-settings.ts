@@ -3,7 +3,7 @@ import { blocked, done, type Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
-import { ensureNoRotation } from '../../rack/memory/ca-rotation.ts';
+import { ensureNoRotation } from '../../rack/memory/sealed/ca-rotation.ts';
 import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../rack/run/estimate-steps.ts';
 import type { OpenRack, RackOptions } from '../../rack/run/open-rack.ts';

@@ -13,9 +13,9 @@ import { type FindMachine, machineFinder } from '../../rack/machines/choosing/fi
 import { inventoryIn } from '../../rack/machines/observing/inventory-path.ts';
 import { openInventory } from '../../rack/machines/observing/open-inventory.ts';
 import { readTalos } from '../../rack/machines/observing/read-talos.ts';
-import type { ClusterSecrets } from '../../rack/memory/cluster-secrets.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
-import { noSecrets } from '../../rack/memory/secrets-faults.ts';
+import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
+import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
 import { apiSurvivesGates } from '../gates/api-survives-gate.ts';
 import { daemonSetsGate } from '../gates/daemon-sets-gate.ts';

@@ -1,6 +1,6 @@
 import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { secretsLost } from '../../rack/memory/secrets-faults.ts';
+import { secretsLost } from '../../rack/memory/sealed/secrets-faults.ts';
 
 export interface KeepSecrets {
   /** Whether the sealed file is there and opens. */

@@ -13,9 +13,9 @@ import {
   type TalosRole,
   type TalosSecrets,
 } from '../../talos/index.ts';
-import { ensureNoRotation, trustingBoth } from '../memory/ca-rotation.ts';
-import type { ClusterSecrets } from '../memory/cluster-secrets.ts';
-import { noSecrets } from '../memory/secrets-faults.ts';
+import { ensureNoRotation, trustingBoth } from '../memory/sealed/ca-rotation.ts';
+import type { ClusterSecrets } from '../memory/sealed/cluster-secrets.ts';
+import { noSecrets } from '../memory/sealed/secrets-faults.ts';
 import { fileInTheWay } from './access-files.ts';
 
 interface AccessPorts {

@@ -2,7 +2,7 @@ import type { Machine } from '../../core/machines/machine.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { BootIntent } from '../../pxe/index.ts';
-import { classOfMachine, mayBeChosen } from '../file/class-of-machine.ts';
+import { classOfMachine, mayBeChosen } from '../file/classes/class-of-machine.ts';
 import { entriesOf, reasonToHold } from '../machines/choosing/resolve-machines.ts';
 import { describeConflict } from '../machines/describe-conflict.ts';
 

@@ -2,11 +2,11 @@ import { resolve } from 'node:path';
 import type { Place } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
-import { selectorProblem } from './class-selector.ts';
+import { selectorProblem } from './classes/class-selector.ts';
 import type { PatchText } from './judge-patches.ts';
-import { loadPlatformValues } from './load-platform-values.ts';
 import { parseRackDocument, type RackFile, refusal } from './parse-rack-file.ts';
-import { withPlatformPatches } from './platform-patches.ts';
+import { loadPlatformValues } from './platform/load-platform-values.ts';
+import { withPlatformPatches } from './platform/platform-patches.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 
 export interface RackFileSource {

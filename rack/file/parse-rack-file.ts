@@ -3,9 +3,9 @@ import type { Place } from '../../core/fault.ts';
 import { rackSpecSchema } from '../../core/rack-spec/check-rack-spec.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { platformProblems } from './check-platform.ts';
 import { describeIssue } from './describe-issue.ts';
-import { withNeededExtensions } from './needed-extensions.ts';
+import { platformProblems } from './platform/check-platform.ts';
+import { withNeededExtensions } from './platform/needed-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 import { rackFileInvalid } from './rack-file-faults.ts';
 

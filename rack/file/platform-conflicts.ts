@@ -1,7 +1,7 @@
 import { dig, isCozystack, nodeNeeds, selectComponents } from '../../cluster/index.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type OwnParts, ownParts } from '../../talos/index.ts';
-import { createdFiles, withPlatformPatches } from './platform-patches.ts';
+import { createdFiles, withPlatformPatches } from './platform/platform-patches.ts';
 
 /** Where the operator's patches would have Talos do on these machines what the platform does. Each once. */
 export function platformConflicts(spec: RackSpec, machines: readonly MachineSpec[]): readonly string[] {

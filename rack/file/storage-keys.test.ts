@@ -3,7 +3,7 @@ import { platformLayers } from '../../cluster/index.ts';
 import { checkPatches, installerExtensions, kernelModules } from '../../talos/index.ts';
 import { rack } from './bad-rack-files.fixture.ts';
 import { parseRackFile } from './parse-rack-file.ts';
-import { withPlatformPatches } from './platform-patches.ts';
+import { withPlatformPatches } from './platform/platform-patches.ts';
 
 const agent = 'nodeAgent: registry.lab/agent:1\n';
 const disks = 'disks: { model: X }';

@@ -1,8 +1,8 @@
 import type { Memory } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { contractOf, digestConfig } from '../../talos/index.ts';
-import type { ClusterSecrets } from './cluster-secrets.ts';
 import type { RackMemory } from './rack-memory.ts';
+import type { ClusterSecrets } from './sealed/cluster-secrets.ts';
 
 interface Sending {
   readonly config: string;

@@ -3,7 +3,7 @@ import type { Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { resolveMachineClass } from '../../core/rack-spec/resolve-classes.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
-import { choosingClasses } from '../file/choosing-classes.ts';
+import { choosingClasses } from '../file/classes/choosing-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { lastPlan } from './approved-plans.ts';
 import type { RackMemory } from './rack-memory.ts';

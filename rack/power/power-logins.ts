@@ -1,6 +1,6 @@
 import type { Files } from '../../core/ports.ts';
 import type { PowerLogin } from '../../pxe/index.ts';
-import { readSealed, type SealedPlace, writeSealed } from '../memory/sealed-file.ts';
+import { readSealed, type SealedPlace, writeSealed } from '../memory/sealed/sealed-file.ts';
 
 /** Who may switch machines: one login for all, and others by name of the machine. */
 export interface PowerLogins {

@@ -2,7 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
-import { choosingClasses } from '../file/choosing-classes.ts';
+import { choosingClasses } from '../file/classes/choosing-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { chooseMachines } from '../machines/choosing/choose-machines.ts';
 import { rackMemory } from '../memory/rack-memory.ts';

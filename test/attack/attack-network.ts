@@ -2,7 +2,7 @@ import { runCommand } from '../firmware/run-command.ts';
 
 /** The rack's own network, and where in it each of the three lives. */
 export const attacked = {
-  /** The number of its site, as test/sim/start-site.ts wants one, and the ports that follow from it. */
+  /** The number of its site, as test/sim/site/start-site.ts wants one, and the ports that follow from it. */
   number: 211,
   ports: { dhcp: 20_211, tftp: 22_211, http: 23_211 },
 

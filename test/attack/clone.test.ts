@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '../../core/values/millis.ts';
 import type { RackScenario } from '../lab/scenario.ts';
-import { expectExit, faultsOf } from '../sim/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/resize-rack.ts';
-import type { Site, SiteRun } from '../sim/start-site.ts';
-import { visitSite } from '../sim/visit-site.ts';
+import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
+import type { Site, SiteRun } from '../sim/site/start-site.ts';
+import { visitSite } from '../sim/site/visit-site.ts';
 
 let number = 60;
 const size = { controlPlanes: 1, workers: 0 };

@@ -4,9 +4,9 @@
  */
 import { resolve } from 'node:path';
 import { demoMachines } from '../lab/demo-rack.ts';
-import { describeRun } from '../sim/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/resize-rack.ts';
-import { startSite } from '../sim/start-site.ts';
+import { describeRun } from '../sim/site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
+import { startSite } from '../sim/site/start-site.ts';
 import { attacked } from './attack-network.ts';
 import { type ProcessReport, reportName } from './process-report.ts';
 

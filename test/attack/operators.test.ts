@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { expectExit, faultsOf } from '../sim/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/resize-rack.ts';
-import { secondComputer, secondComputerWithKeys } from '../sim/second-computer.ts';
-import type { Site, SiteRun } from '../sim/start-site.ts';
-import { type SiteWish, visitSite, wipesOf } from '../sim/visit-site.ts';
+import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
+import { secondComputer, secondComputerWithKeys } from '../sim/site/second-computer.ts';
+import type { Site, SiteRun } from '../sim/site/start-site.ts';
+import { type SiteWish, visitSite, wipesOf } from '../sim/site/visit-site.ts';
 
 let number = 206;
 const atRack = (size: { controlPlanes: number; workers: number }, visit: (site: Site) => Promise<void>) => {

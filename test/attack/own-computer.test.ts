@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { chmod, mkdir, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { expectExit } from '../sim/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/resize-rack.ts';
-import type { Site } from '../sim/start-site.ts';
-import { allWipes, visitSite } from '../sim/visit-site.ts';
+import { expectExit } from '../sim/site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
+import type { Site } from '../sim/site/start-site.ts';
+import { allWipes, visitSite } from '../sim/site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
 const atRack = (visit: (site: Site) => Promise<void>) =>

@@ -3,12 +3,12 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodeFiles } from '../../bin/platform/files/node-files.ts';
 import { nodeClock } from '../../bin/platform/host/node-clock.ts';
-import { clusterSecrets } from '../../rack/memory/cluster-secrets.ts';
+import { clusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
 import { leakFinder } from '../../talos/testing/find-leaks.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
 
-import { resizeRackFile, resizeScenario } from '../sim/resize-rack.ts';
-import { visitSite } from '../sim/visit-site.ts';
+import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
+import { visitSite } from '../sim/site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
 /** What an operator has put into the patches of the rack file. */

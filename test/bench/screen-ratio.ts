@@ -1,4 +1,4 @@
-import { startLargeSite } from '../sim/start-large-site.ts';
+import { startLargeSite } from '../sim/site/start-large-site.ts';
 
 /** Makes a pipe a wide terminal for the program that it is loaded into. */
 const terminal = `data:text/javascript,Object.assign(process.stdout,{isTTY:true,columns:200,rows:50});process.env.TERM='xterm-256color';process.env.NODE_ENV='production'`;

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { millis } from '../../core/values/millis.ts';
 import { type ProcessReport, reportName } from '../attack/process-report.ts';
-import { setup } from '../sim/bundle-program.ts';
+import { setup } from '../sim/site/bundle-program.ts';
 
 /**
  * `npm run bench:upgrade [MACHINES]`: the real command on a simulated rack, in a process of its own. What planning an upgrade of all machines costs
@@ -13,7 +13,7 @@ const goal = { planSeconds: 10, megabytes: 500, lostSeconds: 2 };
 const requiredSeconds = 30;
 
 const removeProgram = await setup();
-const { startLargeSite } = await import('../sim/start-large-site.ts');
+const { startLargeSite } = await import('../sim/site/start-large-site.ts');
 const launch = [process.execPath, '--import', resolve('dist/test/attack/watch-process.js')];
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'os'];
 

@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import type { BucketLogin } from '../../../rack/memory/bucket-login.ts';
+import type { BucketLogin } from '../../../rack/memory/sealed/bucket-login.ts';
 
 export interface BucketRequest {
   readonly method: 'GET' | 'PUT' | 'DELETE';

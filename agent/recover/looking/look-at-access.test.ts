@@ -3,7 +3,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
 import { accessFilesOf } from '../../../rack/access/access-files.ts';
 import { writeKubeconfig, writeTalosconfig } from '../../../rack/access/write-access.ts';
-import { clusterSecrets } from '../../../rack/memory/cluster-secrets.ts';
+import { clusterSecrets } from '../../../rack/memory/sealed/cluster-secrets.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';

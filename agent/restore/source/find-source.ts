@@ -1,7 +1,7 @@
 import { defineFault, faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { readIdentities } from '../../../rack/memory/age-identities.ts';
-import { identityMissing } from '../../../rack/memory/secrets-faults.ts';
+import { readIdentities } from '../../../rack/memory/sealed/age-identities.ts';
+import { identityMissing } from '../../../rack/memory/sealed/secrets-faults.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 import { backupsIn } from '../../backup/backup-site.ts';

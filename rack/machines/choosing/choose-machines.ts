@@ -5,8 +5,8 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 import { resolveMachineClass } from '../../../core/rack-spec/resolve-classes.ts';
 import { parseIpv4, renderIpv4 } from '../../../core/values/ipv4.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
-import { type ChoosingClass, choosingClasses } from '../../file/choosing-classes.ts';
-import { classOfMachine } from '../../file/class-of-machine.ts';
+import { type ChoosingClass, choosingClasses } from '../../file/classes/choosing-classes.ts';
+import { classOfMachine } from '../../file/classes/class-of-machine.ts';
 import { describeConflict } from '../describe-conflict.ts';
 import { isConcerned } from './resolve-machines.ts';
 

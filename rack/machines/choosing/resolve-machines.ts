@@ -3,7 +3,7 @@ import { latestOf, machinesJoined, machinesWithUuid, type Rack } from '../../../
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
-import { reasonOfClasses } from '../../file/class-of-machine.ts';
+import { reasonOfClasses } from '../../file/classes/class-of-machine.ts';
 import { describeConflict } from '../describe-conflict.ts';
 import { entriesNear } from './entries-near.ts';
 

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import type { StampedEvent } from '../../../core/event.ts';
-import { boardLogin } from '../../interop/start-boards.ts';
+import { boardLogin } from '../../interop/bmc/start-boards.ts';
 import { labMachines } from '../../lab/lab-scenario.fixture.ts';
 import { ProvisioningNetwork } from '../provisioning-network.ts';
 import type { RunningProgram } from '../running-program.ts';

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
-import { boardLogin, startIpmiBoard, startSushy } from '../../interop/start-boards.ts';
+import { boardLogin, startIpmiBoard, startSushy } from '../../interop/bmc/start-boards.ts';
 import { maintenanceIdentity } from '../../lab/sim-pki.ts';
 import { makeUki } from '../make-uki.ts';
 import { serverAddress } from '../provisioning-network.ts';

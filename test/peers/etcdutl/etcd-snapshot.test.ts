@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
 import { readEtcdSnapshot } from '../../../cluster/index.ts';
-import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
+import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { buildGo } from '../build-go.ts';
 import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
 

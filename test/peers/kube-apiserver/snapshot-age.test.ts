@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
 import { connectKube, readEtcdSnapshot } from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
-import { startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
+import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
 import { buildControlPlane, startControlPlane } from './start-control-plane.ts';
 

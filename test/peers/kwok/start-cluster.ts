@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, vi } from 'vitest';
 import { connectKube, type KubeClient } from '../../../cluster/index.ts';
-import { startEtcd, stopEtcd } from '../../interop/real-etcd.ts';
+import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
 import { buildControlPlane, startControlPlane, startPart } from '../kube-apiserver/start-control-plane.ts';
 import { buildKwok } from './build-kwok.ts';

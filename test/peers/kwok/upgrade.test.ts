@@ -2,9 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { digText, isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
-import { expectExit } from '../../sim/expect-exit.ts';
-import { startLargeSite } from '../../sim/start-large-site.ts';
-import type { Site, SiteRun } from '../../sim/start-site.ts';
+import { expectExit } from '../../sim/site/expect-exit.ts';
+import { startLargeSite } from '../../sim/site/start-large-site.ts';
+import type { Site, SiteRun } from '../../sim/site/start-site.ts';
 import { PodWitness } from './pod-witness.ts';
 import { startCluster } from './start-cluster.ts';
 

@@ -1,0 +1,17 @@
+import type { ClassSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+
+export interface ChoosingClass {
+  readonly name: string;
+  readonly of: ClassSpec;
+  readonly selector: string;
+  /** How many machines it still wants. */
+  readonly open: number;
+}
+
+/** The classes that choose machines, in the order of the rack file. */
+export const choosingClasses = ({ classes = {}, machines }: RackSpec): readonly ChoosingClass[] =>
+  Object.entries(classes).flatMap(([name, of]) => {
+    if (of.selector === undefined) return [];
+    const chosen = machines.filter((one) => one.isChosen === true && one.class === name).length;
+    return [{ name, of, selector: of.selector, open: (of.count ?? 0) - chosen }];
+  });

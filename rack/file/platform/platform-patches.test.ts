@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { checkPatches, kernelModules } from '../../../talos/index.ts';
+import { loadRackFile } from '../load-rack-file.ts';
+
+const load = async (talos: string, more = '') => {
+  const text = `apiVersion: rackwright.dev/v1alpha1
+kind: Rack
+name: lab
+talos:
+  version: ${talos}
+  schematic: { customization: { systemExtensions: { officialExtensions: [siderolabs/drbd] } } }
+kubernetes: { version: v1.34.1 }
+network: { interface: eno1, subnet: 10.0.0.0/24, vip: 10.0.0.10 }
+boot: { uki: { amd64: uki.efi } }
+flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://registry.lab/fleet', tag: latest } }
+machines:
+  - { name: cp-1, role: controlplane, mac: '52:54:00:00:00:01', address: 10.0.0.11, disk: { serial: S1 } }
+platform: { profile: full }
+${more}`;
+  const files = { readText: () => Promise.resolve(undefined) };
+  return (await loadRackFile({ file: 'rack.yaml', text, directory: '/rack' }, files)).spec;
+};
+
+describe('withPlatformPatches', () => {
+  it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.5', 'v1.15.0'])(
+    'gives Talos %s what storage and virtual machines need, and it takes that',
+    async (version) => {
+      const spec = await load(version);
+      const machine = spec.machines[0]!;
+      expect(checkPatches(spec, machine)).toEqual([]);
+      expect(kernelModules(spec, machine)).toEqual(['drbd', 'drbd_transport_tcp', 'dm-thin-pool']);
+    },
+  );
+
+  it("comes before the operator's own patches", async () => {
+    const own = 'patches: { all: [{ inline: { machine: { sysctls: { a: "1" } } } }] }\n';
+    const { patches } = await load('v1.13.9', own);
+    expect(patches?.all?.at(0)?.inline).toHaveProperty('machine');
+    expect(patches?.all?.at(-1)?.inline).toContain('sysctls');
+  });
+});

@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest';
+import { smallSecrets } from '../../../talos/testing/small-secrets.ts';
+import { trueRandom } from '../../../talos/testing/true-random.ts';
+import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { clusterSecrets } from './cluster-secrets.ts';
+
+const path = '/state/secrets.age';
+const identityPath = '/config/age.key';
+
+function site(files = new MemoryFiles()) {
+  const random = { bytes: (count: number) => crypto.getRandomValues(new Uint8Array(count)) };
+  return { files, secrets: clusterSecrets({ path, identityPath, files, clock: new VirtualClock(), random }) };
+}
+
+describe('clusterSecrets', () => {
+  it('has none before they are minted, and the same ones in every later run', async () => {
+    const { files, secrets } = site();
+    expect(await secrets.read()).toBeUndefined();
+    expect(await secrets.keys()).toBeUndefined();
+    await secrets.mint();
+    const minted = await secrets.read();
+    expect(await site(files).secrets.read()).toEqual(minted);
+    expect(files.contents.get(path)?.mode).toBe(0o600);
+    expect(files.contents.get(identityPath)?.mode).toBe(0o600);
+    const sealed = (await files.readText(path)) ?? '';
+    expect(sealed).toContain('BEGIN AGE ENCRYPTED FILE');
+    expect(sealed).not.toContain(minted?.clusterSecret);
+  });
+
+  it('gives no keys out that were made while the clock was ahead, once it is right again', async () => {
+    let year = 2028;
+    const clock = Object.assign(new VirtualClock(), { now: () => new Date(`${year}-01-01`) });
+    const secrets = clusterSecrets({ path, identityPath, files: new MemoryFiles(), clock, random: trueRandom });
+    await secrets.mint();
+    await secrets.keys();
+    year = 2026;
+    await expect(secrets.keys()).rejects.toMatchObject({ code: 'talos/authority-not-begun' });
+  });
+
+  it('seals to the identity that is there, and leaves it alone', async () => {
+    const first = site();
+    await first.secrets.mint();
+    const identity = `# created: 2026-01-01\n${(await first.files.readText(identityPath)) ?? ''}`;
+    const second = site();
+    await second.files.writeAtomically(identityPath, identity, 0o600);
+    await second.secrets.mint();
+    expect(await second.files.readText(identityPath)).toBe(identity);
+    expect(await site(second.files).secrets.read()).toBeDefined();
+  });
+
+  it.each([path, identityPath])('refuses %s when others may read it', async (open) => {
+    const { files, secrets } = site();
+    await secrets.mint();
+    files.contents.set(open, { ...files.contents.get(open)!, mode: 0o640 });
+    const refusal = { code: 'installer/secrets-too-open', exitCode: 3, remedy: `Run: chmod 600 ${open}` };
+    await expect(site(files).secrets.read()).rejects.toMatchObject(refusal);
+    await expect(site(files).secrets.certificates()).rejects.toMatchObject(refusal);
+  });
+
+  const list = '/state/certificates.signed';
+  const sealedSite = async () => {
+    const made = site();
+    await made.secrets.seal(await smallSecrets(new VirtualClock()));
+    return made;
+  };
+  const certificatesOf = async (files: MemoryFiles) => site(files).secrets.certificates();
+
+  it('tells the certificates without opening a key, and nothing that is secret', async () => {
+    expect(await site().secrets.certificates()).toBeUndefined();
+    const { files, secrets } = await sealedSite();
+    const { osCa, kubernetesCa, etcdCa, aggregatorCa } = (await secrets.read())!;
+    const shown = Object.fromEntries(
+      Object.entries({ osCa, kubernetesCa, etcdCa, aggregatorCa }).map(([name, { crt }]) => [name, { crt }]),
+    );
+    expect(await secrets.certificates()).toEqual(shown);
+    expect(await files.readText(list)).not.toContain('PRIVATE KEY');
+    expect(await certificatesOf(files)).toEqual(shown);
+  });
+
+  it('opens the keys where the list is missing, damaged, or of other keys, and mends it', async () => {
+    const { files, secrets } = await sealedSite();
+    const truth = await secrets.certificates();
+    const good = (await files.readText(list))!;
+    const foreign = (await (await sealedSite()).files.readText(list))!;
+    const signature = good.slice(0, good.indexOf('\n'));
+    for (const bad of [
+      '',
+      good.slice(0, -9),
+      foreign,
+      signature + foreign.slice(signature.length),
+      `${signature}\n{}`,
+    ]) {
+      await files.writeAtomically(list, bad, 0o600);
+      expect(await certificatesOf(files)).toEqual(truth);
+      expect(await files.readText(list)).toBe(good);
+    }
+    files.writeAtomically = () => Promise.reject(new Error('read-only'));
+    files.contents.delete(list);
+    expect(await certificatesOf(files)).toEqual(truth);
+  });
+
+  it('tells no certificate of keys that do not open, or have ended', async () => {
+    const { files } = await sealedSite();
+    const later = Object.assign(new VirtualClock(), { now: () => new Date('2040-01-01') });
+    const random = { bytes: () => new Uint8Array() };
+    const old = clusterSecrets({ path, identityPath, files, clock: later, random });
+    await expect(old.certificates()).rejects.toMatchObject({ code: 'talos/authority-expired' });
+    await expect(old.read()).rejects.toMatchObject({ code: 'talos/authority-expired' });
+    files.contents.set(identityPath, (await sealedSite()).files.contents.get(identityPath)!);
+    await expect(certificatesOf(files)).rejects.toMatchObject({ code: 'talos/secrets-locked' });
+    files.contents.delete(identityPath);
+    await expect(certificatesOf(files)).rejects.toMatchObject({ code: 'installer/identity-missing' });
+  });
+
+  it('says when the identity is gone, and never seals to a file that holds none', async () => {
+    const { files, secrets } = site();
+    await secrets.mint();
+    files.contents.delete(identityPath);
+    await expect(site(files).secrets.read()).rejects.toMatchObject({ code: 'installer/identity-missing' });
+    const other = site();
+    await other.files.writeAtomically(identityPath, 'not an identity\n', 0o600);
+    await expect(other.secrets.mint()).rejects.toMatchObject({ code: 'installer/identity-missing' });
+    expect(await other.files.readText(identityPath)).toBe('not an identity\n');
+  });
+});

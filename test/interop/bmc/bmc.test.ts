@@ -1,0 +1,104 @@
+import { X509Certificate } from 'node:crypto';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { runProgramFor } from '../../../bin/platform/host/run-program.ts';
+import { askPinned } from '../../../bin/platform/sockets/http/ask-pinned.ts';
+import { Journal } from '../../../core/journal/journal.ts';
+import { runPlan } from '../../../core/plan/run-plan.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import type { RunProgram } from '../../../core/ports.ts';
+import { millis } from '../../../core/values/millis.ts';
+import { ipmiConsole, ipmiPower, type MachinePower, redfishPower } from '../../../pxe/index.ts';
+import { bootFromMenu } from '../../../rack/power/boot-from-menu.ts';
+import { switchOff } from '../../../rack/power/switch-off.ts';
+import { switchOn } from '../../../rack/power/switch-on.ts';
+import { MemoryFiles } from '../../fakes/memory-files.ts';
+import { maintenanceIdentity } from '../../lab/sim-pki.ts';
+import { freePorts } from '../../peers/free-ports.ts';
+import { machineWithMenu } from './board-machines.ts';
+import { type Board, boardLogin, startIpmiBoard, startSushy } from './start-boards.ts';
+
+const { signal } = new AbortController();
+const opened: { close(): Promise<void> }[] = [];
+afterEach(async () => {
+  for (const one of opened.splice(0).toReversed()) await one.close();
+});
+
+async function folder(): Promise<string> {
+  const path = await mkdtemp(join(tmpdir(), 'rackwright-bmc-'));
+  opened.push({ close: () => rm(path, { recursive: true, force: true }) });
+  return path;
+}
+
+/** A board that answers by now. */
+async function answering(board: Board, power: MachinePower): Promise<void> {
+  opened.push(board);
+  while (!(await power.status(signal).then(Boolean, () => false))) await nodeClock.sleep(millis(200));
+}
+
+/** The ids of the steps that were done, by the real engine. */
+async function run(plan: Plan): Promise<readonly string[]> {
+  const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: nodeClock });
+  const how = { journal, clock: nodeClock, emit: () => undefined, pollEvery: millis(500), pause: signal, stop: signal };
+  const { done, failed } = await runPlan({ plan, ...how });
+  expect(failed).toEqual([]);
+  return done;
+}
+
+/** ipmi_sim does not tell which ciphers it has, and ipmitool would ask for 10 s before each call: it is told. */
+const runIpmitool: RunProgram = ({ argv: [program = '', ...args], ...call }, stop) =>
+  runProgramFor(undefined)({ ...call, argv: [program, '-C', '3', ...args] }, stop);
+
+const entry = { name: 'cp-1' };
+const common = { after: [], clock: nodeClock };
+
+describe('a management controller that is not ours', () => {
+  it('of sushy-tools: Redfish finds the machine by its UUID, sets its next boot, and switches it on and off', async () => {
+    const [port = 0] = await freePorts(1);
+    const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
+    const uuids = ['4c4c4544-0051-3010-8052-b4c04f4e3732', '4c4c4544-0051-3010-8052-b4c04f4e3733'] as const;
+    const certificate = new X509Certificate(identity.cert).fingerprint256;
+    const place = { address: '127.0.0.1', port, certificate, by: 'sushy-tools' };
+    const powers = uuids.map((uuid) => redfishPower({ ...place, login: boardLogin, uuid }, askPinned));
+    const [power, other] = powers as [MachinePower, MachinePower];
+    await answering(await startSushy(await folder(), { port, identity, uuids }), power);
+
+    const wrong = redfishPower({ ...place, login: { user: 'operator', password: 'x' }, uuid: uuids[0] }, askPinned);
+    await expect(wrong.on(signal)).rejects.toMatchObject({ code: 'pxe/power-login-refused' });
+    await power.bootFromNetworkOnce(signal);
+    expect(await run([switchOn({ ...common, entry, power, fromNetwork: true })])).toEqual(['switch-on/cp-1']);
+    expect([await power.status(signal), await other.status(signal)]).toEqual(['on', 'off']);
+    await run([switchOff({ ...common, name: 'cp-1', power, how: 'hard' })]);
+    expect(await power.status(signal)).toBe('off');
+  });
+
+  // ipmi_sim looks for the serial port of its machine every 10 s only.
+  it('of OpenIPMI: the old system is picked in the menu of systemd-boot, past entries that would reset the machine', {
+    timeout: 240_000,
+  }, async () => {
+    const [port = 0, serialPort = 0] = await freePorts(2);
+    const place = { address: '127.0.0.1', port, login: boardLogin, by: 'ipmi_sim' };
+    const titles = ['v1.13.9', 'v1.13.8'].flatMap((version) => [
+      `Talos (${version})`,
+      `Talos (${version}) (Reset system disk)`,
+    ]);
+    const machine = await machineWithMenu(await folder(), titles);
+    let shown = '';
+    const tried = new AbortController();
+    // The console stays open until the loader has said what it took.
+    const followConsole: ReturnType<typeof ipmiConsole> = (onText) =>
+      ipmiConsole(place, runIpmitool)((text, press) => {
+        shown += text;
+        onText(text, press);
+        if (/system-\d/.test(shown)) tried.abort();
+      }, tried.signal);
+    const power = { ...ipmiPower(place, runIpmitool), followConsole };
+    opened.push({ close: async () => tried.abort() });
+    await answering(await startIpmiBoard(await folder(), { port, serialPort, machine }), power);
+    await bootFromMenu({ ...entry, power, wanted: { version: 'v1.13.8', entry: undefined }, clock: nodeClock }, signal);
+    expect(/system-\d/.exec(shown)?.[0]).toBe('system-2');
+  });
+});

@@ -1,0 +1,64 @@
+import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { drillRestore } from '../../../agent/drill/drill-restore.ts';
+import { recallDrill } from '../../../agent/drill/last-drill.ts';
+import { inScratchFolderFor } from '../../../bin/platform/files/in-scratch-folder.ts';
+import { nodeLargeFiles } from '../../../bin/platform/files/large-files.ts';
+import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { runProgramFor } from '../../../bin/platform/host/run-program.ts';
+import type { RunProgram } from '../../../core/ports.ts';
+import { createSealIdentity, sealStream } from '../../../talos/index.ts';
+
+let folder: string;
+let identity: string;
+const scratch: string[] = [];
+const drill = (runProgram: RunProgram) =>
+  drillRestore(
+    {
+      ...{ rack: 'rack-7', folder, stateDirectory: folder, identities: [identity] },
+      signal: new AbortController().signal,
+    },
+    {
+      ...{ files: nodeFiles, largeFiles: nodeLargeFiles, clock: nodeClock, runProgram },
+      inScratchFolder: (use) =>
+        inScratchFolderFor(undefined)((path) => {
+          scratch.push(path);
+          return use(path);
+        }),
+    },
+  );
+
+async function* once(bytes: Uint8Array) {
+  yield bytes;
+}
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'rackwright-drill-'));
+  identity = await createSealIdentity();
+  const clear = gunzipSync(await readFile('cluster/etcd-snapshot/testdata/one-member.db.gz'));
+  await writeFile(join(folder, 'rack-7-etcd-20260301T000000Z.db.age'), sealStream(once(clear), identity));
+});
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+it('a real etcd begins with the newest backup, and leaves nothing in clear behind', async () => {
+  const done = await drill(runProgramFor(undefined));
+  expect(done).toMatchObject({
+    takenAt: '2026-03-01T00:00:00Z',
+    revision: 8,
+    by: expect.stringMatching(/^etcd 3\./) as string,
+  });
+  expect(done.keys).toBeGreaterThan(0);
+  expect(await recallDrill(folder, nodeFiles)).toEqual(done);
+  expect(scratch).toHaveLength(1);
+  for (const path of scratch) await expect(stat(path)).rejects.toThrow(basename(path));
+});
+
+it('says that a backup was only read where there is no etcd', async () => {
+  const done = await drill(async () => ({ output: 'ENOENT' }));
+  expect(done).toMatchObject({ revision: 8, onlyRead: 'etcd is not installed here' });
+  expect(done.by).toBeUndefined();
+});

@@ -1,0 +1,98 @@
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { reasonNotToStop } from '../../../agent/gates/etcd-majority-gate.ts';
+import { handOver } from '../../../agent/upgrade/machine/hand-over.ts';
+import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { freeUrl, type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
+import { statusOfMember, talosOfMember } from './talos-of-member.ts';
+
+const address = '127.104.0.4';
+const names = ['cp-1', 'cp-2', 'cp-3'];
+const { signal } = new AbortController();
+let directory: string;
+let members: readonly RealMember[] = [];
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
+  // The other flag: nobody waits until the members have known each other for five seconds.
+  const flags = ['--quota-backend-bytes', String(4 * 1024 * 1024), '--strict-reconfig-check=false'];
+  members = await startEtcd(names, { address, directory, flags });
+});
+afterAll(async () => {
+  await stopEtcd(members);
+  await rm(directory, { recursive: true, force: true });
+});
+
+const memberOf = (name: string): RealMember => {
+  const member = members.find((one) => one.name === name);
+  if (member === undefined) throw new Error(`there is no member ${name}`);
+  return member;
+};
+
+const talos = (member: RealMember) => talosOfMember(member, members);
+const ask: AskTalos = ({ name }, use) => use(talos(memberOf(name)));
+const entries = names.map((name, at) => ({
+  ...{ name, role: 'controlplane' as const, address: `10.0.0.${at + 1}`, disk: { serial: name } },
+}));
+
+/** Of each member, why it may not go down; `may go` when it may. */
+async function judge(): Promise<readonly string[]> {
+  const cluster = await askEtcdCluster(entries, ask, signal);
+  return names.map((name) => reasonNotToStop(cluster, name)?.reason ?? 'may go');
+}
+
+/** Every state is left as it was found. */
+describe('three real members of etcd', () => {
+  it('let each of them go while all are well', async () => {
+    expect(await judge()).toEqual(['may go', 'may go', 'may go']);
+  });
+
+  it('have another leader before the one that leads goes down', async () => {
+    const leads = async () => {
+      const { leader } = await statusOfMember(memberOf('cp-1'));
+      const ids = await Promise.all(members.map(async (one) => (await statusOfMember(one)).memberId));
+      return names[ids.indexOf(leader!)];
+    };
+    const before = await leads();
+    await handOver(talos(memberOf(before!)), signal);
+    const after = await leads();
+    expect(names).toContain(after);
+    expect(after).not.toBe(before);
+    await handOver(talos(memberOf(before!)), signal);
+    expect(await leads()).toBe(after);
+  });
+
+  it('let nobody go while a fourth is joining', async () => {
+    const { etcdctl } = memberOf('cp-1');
+    const said = await etcdctl('member', 'add', 'cp-4', '--learner', `--peer-urls=${await freeUrl(address)}`);
+    expect(await judge()).toEqual(names.map(() => expect.stringMatching(/ is still joining etcd$/) as string));
+    await etcdctl('member', 'remove', /Member (\w+) added/.exec(said)?.[1] ?? '');
+    expect(await judge()).toEqual(['may go', 'may go', 'may go']);
+  });
+
+  it('let nobody go while one of them says that it is full', async () => {
+    const { etcdctl } = memberOf('cp-2');
+    const value = 'x'.repeat(100_000);
+    const fill = async () => {
+      for (let at = 0; at < 100; at++) await etcdctl('put', '/registry/events/flood', value);
+    };
+    await expect(fill()).rejects.toThrow(/database space exceeded/);
+    expect(await judge()).toEqual(names.map(() => expect.stringContaining('NOSPACE') as string));
+    await etcdctl('alarm', 'disarm');
+    expect(await judge()).toEqual(['may go', 'may go', 'may go']);
+  });
+
+  it('let only the one go that is stopped already', async () => {
+    const { child } = memberOf('cp-3');
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+    const [first, second, third] = await judge();
+    const needed = expect.stringMatching(/^cp-3 is not healthy, and etcd needs 2 of 3 members: /) as string;
+    expect([first, second]).toEqual([needed, needed]);
+    // Nothing would be lost, but a machine whose etcd is down is looked at first.
+    expect(third).not.toBe('may go');
+  });
+});

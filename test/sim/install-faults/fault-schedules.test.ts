@@ -1,0 +1,135 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { MachineFault } from '../../lab/scenario.ts';
+import { describeRun, faultsOf } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { type SiteRun, startSite } from '../site/start-site.ts';
+
+const size = { controlPlanes: 1, workers: 1 };
+const names = ['cp-1', 'node-1'] as const;
+const speed = 20;
+let number = 190;
+
+/** What goes wrong in one life of a rack. Smaller is simpler: fast-check takes parts away until the rest still fails. */
+interface Schedule {
+  readonly faults: readonly { readonly machine: (typeof names)[number]; readonly fault: MachineFault }[];
+  /** The UUID of this one is on the machine that nobody knows, too. */
+  readonly twin: (typeof names)[number] | undefined;
+  /** SIGKILL after so many records, run by run. */
+  readonly kills: readonly number[];
+  /** The power of the machine fails once, when this step is begun. */
+  readonly powerCut: { readonly machine: (typeof names)[number]; readonly step: string } | undefined;
+}
+
+const machine = fc.constantFrom(...names);
+const fault: fc.Arbitrary<MachineFault> = fc.oneof(
+  fc.record({ kind: fc.constant('lossy' as const), rate: fc.constantFrom(0.05, 0.15) }),
+  fc.record({ kind: fc.constant('install-fails' as const), times: fc.constantFrom(1, 2) }),
+  fc.record({ kind: fc.constant('back-in-maintenance' as const), times: fc.constant(1) }),
+  fc.record({ kind: fc.constant('slow' as const), factor: fc.constantFrom(2, 4) }),
+  fc.record({ kind: fc.constant('reboot-loop' as const), times: fc.constantFrom(1, 3) }),
+  fc.record({
+    kind: fc.constant('clock-skew' as const),
+    seconds: fc.constantFrom(-86_400, -60, 30, 3600),
+    timeServer: fc.constantFrom('agrees' as const, { setsInBoot: 1 }, { setsInBoot: 2 }),
+  }),
+);
+const schedules: fc.Arbitrary<Schedule> = fc.record({
+  faults: fc.uniqueArray(fc.record({ machine, fault }), { maxLength: 2, selector: (one) => one.machine }),
+  twin: fc.option(machine, { nil: undefined, freq: 5 }),
+  kills: fc.array(fc.integer({ min: 2, max: 20 }), { maxLength: 2 }),
+  powerCut: fc.option(
+    fc.record({ machine, step: fc.constantFrom('install/cp-1', 'bootstrap-etcd', 'install/node-1', 'kubeconfig') }),
+    { nil: undefined },
+  ),
+});
+
+/** Kinds that a few drawn schedules may leave out. */
+const examples: [Schedule][] = [
+  [
+    {
+      faults: [
+        { machine: 'cp-1', fault: { kind: 'clock-skew', seconds: -86_400, timeServer: { setsInBoot: 2 } } },
+        { machine: 'node-1', fault: { kind: 'reboot-loop', times: 3 } },
+      ],
+      ...{ twin: undefined, kills: [9], powerCut: undefined },
+    },
+  ],
+  [
+    {
+      faults: [{ machine: 'node-1', fault: { kind: 'clock-skew', seconds: 3600, timeServer: 'agrees' } }],
+      ...{ twin: undefined, kills: [], powerCut: { machine: 'cp-1', step: 'bootstrap-etcd' } },
+    },
+  ],
+];
+
+async function live({ faults, twin, kills, powerCut }: Schedule) {
+  const site = await startSite({
+    number: ++number,
+    speed,
+    change: (scenario) => {
+      const small = resizeScenario(scenario, size);
+      const uuid = small.machines.find(({ name }) => name === twin)?.uuid;
+      return {
+        ...small,
+        machines: small.machines.map((one) => ({
+          ...one,
+          faults: faults.filter((each) => each.machine === one.name).map((each) => each.fault),
+          ...(one.name === 'stranger' && uuid !== undefined ? { uuid } : {}),
+        })),
+      };
+    },
+    changeFile: (text) => resizeRackFile(text, size),
+  });
+  const runs: SiteRun[] = [];
+  let isCut = false;
+  let cutting: Promise<void> = Promise.resolve();
+  const cut = (name: string) => {
+    const one = site.rack.machine(name);
+    isCut = true;
+    cutting = one.powerOff().then(() => one.powerOn());
+  };
+  try {
+    for (const killAfter of [...kills, undefined]) {
+      const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '4'], {
+        ...(killAfter === undefined ? {} : { killAfter }),
+        onEvent: (event) => {
+          const isMoment = powerCut !== undefined && event.type === 'step.started' && event.step === powerCut.step;
+          if (isMoment && !isCut) cut(powerCut.machine);
+        },
+      });
+      await cutting;
+      runs.push(run);
+    }
+    return { runs, statistics: site.rack.statistics() };
+  } finally {
+    await site.close();
+  }
+}
+
+describe('rackwright up, whatever goes wrong', () => {
+  it('ends with a cluster or with a fault that has a name, and never wipes or bootstraps twice', async () => {
+    const property = fc.asyncProperty(schedules, async (schedule) => {
+      const { runs, statistics } = await live(schedule);
+      for (const [name, { wipes }] of statistics.machines) {
+        const count = [...wipes.values()].reduce((sum, one) => sum + one, 0);
+        expect([name, count]).toEqual([name, name === 'stranger' ? 0 : Math.min(count, 1)]);
+      }
+      expect(statistics.bootstraps).toBeLessThanOrEqual(1);
+      const last = runs.at(-1)!;
+      const story = describeRun(last);
+      expect([last.signal, last.err], story).toEqual([null, '']);
+      const faults = faultsOf(last).map(({ code }) => code);
+      if (last.exitCode === 0) expect(statistics.etcdMembers).toMatchObject([{ hostname: 'cp-1', isLearner: false }]);
+      else expect(faults, story).not.toEqual([]);
+      expect(faults, story).not.toContain('core/unexpected');
+    });
+    // A seed of its own makes every run of the suite the same; another one may be given to look further.
+    await fc.assert(property, {
+      numRuns: process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 30 : 4,
+      seed: 20_260_101,
+      endOnFailure: false,
+      examples,
+    });
+  });
+});

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { expectExit, faultsOf } from '../site/expect-exit.ts';
+import { allWipes, visitSite } from '../site/visit-site.ts';
+
+it('a disk that fills in the middle of an install stops it with its reason, and the same command goes on from the journal', () =>
+  visitSite(201, {}, async (site) => {
+    const stopped = await site.up(undefined, { fullAfter: 20 });
+    expectExit(stopped, 1, 'platform/file-failed');
+    expect(faultsOf(stopped)[0]).toMatchObject({
+      title: expect.stringMatching(/journal\.jsonl cannot be written: the disk is full$/) as string,
+      state: expect.stringContaining('what was done so far is in the journal') as string,
+      remedy: expect.stringMatching(/See that the disk has room.*run the same command again/) as string,
+    });
+    expect(await site.journal()).toHaveLength(20);
+
+    expectExit(await site.up(), 0);
+    expect(site.rack.statistics().bootstraps).toBe(1);
+    expect(allWipes(site)).toBe(6);
+  }));

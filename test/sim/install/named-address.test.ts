@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { expectExit, faultsOf } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { visitSite, wipesOf } from '../site/visit-site.ts';
+
+const all = { controlPlanes: 1, workers: 1 };
+const first = { controlPlanes: 1, workers: 0 };
+const [cp, node] = ['127.187.1.11', '127.187.1.21'];
+const yes = ['--yes', '--confirm', 'demo'];
+
+it('finds machines by their address that wait in maintenance mode and ask for nothing, to plan an install and to add them', () => {
+  let whole = '';
+  const changeFile = (text: string) => (whole = resizeRackFile(text, all));
+  return visitSite(187, { change: (scenario) => resizeScenario(scenario, all), changeFile }, async (site) => {
+    // Somebody else has booted them: what was seen then is in a state directory of his own.
+    expectExit(await site.run(['plan', 'install', 'rack.yaml', '--out', 'his.json', '--state', 'his']), 2);
+    const plan = (...flags: string[]) => site.run(['plan', 'install', 'rack.yaml', '--wait', '1', ...flags]);
+    const unseen = await plan();
+    expectExit(unseen, 6, 'core/step-timeout');
+    expect(faultsOf(unseen)[0]?.title).toMatch(/name its address with --address/);
+    expectExit(await plan('--address', cp, '--address', node), 2);
+
+    await site.changeFile((text) => resizeRackFile(text, first));
+    expectExit(await site.up([...yes, '--state', 'ours', '--address', cp]), 0);
+    await site.changeFile(() => whole);
+    const add = ['node', 'add', 'rack.yaml', ...yes, '--state', 'ours', '--wait', '1'];
+    expectExit(await site.run(add), 6, 'core/step-timeout');
+    expectExit(await site.run([...add, '--address', node]), 0);
+    expect([wipesOf(site, 'cp-1'), wipesOf(site, 'node-1')]).toEqual([1, 1]);
+  });
+});

@@ -1,0 +1,89 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { startSite } from '../site/start-site.ts';
+
+const size = { controlPlanes: 1, workers: 1 };
+
+/** Flux follows nothing: what is there at the end was installed by `up`. */
+function withPlatform(text: string): string {
+  const file = parse(text) as { flux: { manifest: string } };
+  const schematic = { customization: { systemExtensions: { officialExtensions: ['siderolabs/drbd'] } } };
+  return stringify({
+    ...file,
+    // A factory that nobody has, so that nobody outside of this computer is asked for an image.
+    talos: { version: 'v1.13.9', factory: 'factory.invalid', schematic },
+    flux: { manifest: file.flux.manifest },
+    platform: {
+      profile: 'minimal',
+      serviceAddresses: ['127.77.0.200-127.77.0.210'],
+      values: { 'cert-manager': 'values.yaml' },
+    },
+  });
+}
+
+describe('rackwright up with a platform and without a repository', () => {
+  it('ends with nodes that have a network and every layer in its order, brings what is wished later, and serves a source without tags', async () => {
+    const site = await startSite({
+      number: 226,
+      speed: 20,
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => withPlatform(resizeRackFile(text, size)).replaceAll('127.77.', '127.226.'),
+    });
+    try {
+      const values = join(site.folder, 'values.yaml');
+      await writeFile(values, 'replicaCount: 2\n');
+      const up = await site.up(undefined, {
+        // Whoever changes a file behind the plan that was shown changes nothing of what is written.
+        onEvent: ({ type }) => {
+          if (type === 'plan.proposed') void writeFile(values, 'no: [values');
+        },
+      });
+      expectExit(up, 0);
+      await writeFile(values, 'replicaCount: 2\n');
+      const done = up.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
+      const order = ['flux/controllers', 'platform/cilium', 'platform/network', 'platform/cert-manager'];
+      const inOrder = [...order, 'platform/cert-manager-config', 'platform/linstor', 'platform/linstor-config'];
+      expect(done.filter((step) => inOrder.includes(step))).toEqual(inOrder);
+      expect(done).toEqual(expect.arrayContaining(['nodes-ready', 'platform/metallb-config']));
+
+      const status = await site.run(['platform', 'status'], { isPlain: true });
+      expect(status.out).toMatch(/^LAYER +STATE +SAYS\n/);
+      expect(status.out).toContain('linstor-config');
+      expectExit(status, 0);
+
+      await site.changeFile((text) => text.replace('profile: minimal', 'profile: minimal\n  with: [metrics-server]'));
+      const missing = await site.run(['platform', 'status', '-o', 'name'], { isPlain: true });
+      expect(missing.out.split('\n')[0]).toBe('layer/metrics-server');
+      expectExit(missing, 2);
+      const diff = await site.run(['platform', 'diff'], { isPlain: true });
+      expect(diff.out).toMatch(
+        /^LAYER .*\nmetrics-server +HelmRepository \S+ +add *\nmetrics-server +HelmChart \S+ +add *\nmetrics-server +HelmRelease \S+ +add *\n$/,
+      );
+      expectExit(diff, 2);
+      await site.changeFile((text) => `${text}storage: { replicas: 1 }\n`);
+      const fewer = await site.run(['platform', 'status'], { isPlain: true });
+      expect(fewer.out).toContain('StorageClass replicated was made for other machines');
+      expectExit(await site.up(), 0);
+      expectExit(await site.run(['platform', 'status'], { isPlain: true }), 0);
+
+      const source = "source: { kind: OCIRepository, url: 'oci://127.226.0.1:5226/platform', tag: main, served: true }";
+      await site.changeFile((text) => text.replace('flux:', `flux:\n  ${source}`));
+      const statusOf = async (path: string) => (await fetch(`http://127.226.0.1:5226/v2/${path}`)).status;
+      let answers: Promise<number[]> | undefined;
+      await site.up(undefined, {
+        // The simulated Flux reads no artifact, so its layers never come.
+        onEvent: (event, interrupt) => {
+          if (event.type !== 'step.done' || event.step !== 'flux/hand-off') return;
+          answers = Promise.all(['', 'platform/manifests/main'].map(statusOf)).finally(interrupt);
+        },
+      });
+      expect(await answers).toEqual([200, 404]);
+    } finally {
+      await site.close();
+    }
+  });
+});

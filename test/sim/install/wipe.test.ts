@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { visitSite, wipesOf, withFault } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 1, workers: 0 };
+
+it('an install that failed half way is cleared by one command, and the next up goes through', () =>
+  visitSite(
+    165,
+    {
+      change: (scenario) => withFault('cp-1', { kind: 'installer-fails', times: 1 })(resizeScenario(scenario, size)),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
+    async (site) => {
+      const failed = await site.up();
+      expectExit(failed, 1, 'installer/install-failed');
+      expect(failed.events.find((event) => event.type === 'step.failed')).toMatchObject({
+        fault: { remedy: expect.stringContaining('rackwright wipe cp-1 RACKFILE') as string },
+      });
+
+      const reasons: string[] = [];
+      // Nobody has to type the name: what is on the disk is the start of our own install.
+      const wiped = await site.run(['wipe', 'cp-1', 'rack.yaml', '--yes'], {
+        onEvent: (event) => {
+          if (event.type !== 'step.waiting' || event.step !== 'wipe/cp-1') return;
+          reasons.push(event.reason);
+          if (!event.reason.includes('switch cp-1 off and on')) return;
+          const machine = site.rack.machine('cp-1');
+          void machine.powerOff().then(() => machine.powerOn());
+        },
+      });
+      expectExit(wiped, 0);
+      expect(reasons).toContainEqual(expect.stringContaining('takes itself for installed until it starts anew'));
+
+      expectExit(await site.up(['--yes']), 0);
+      expect(wipesOf(site, 'cp-1')).toBe(2);
+    },
+  ));

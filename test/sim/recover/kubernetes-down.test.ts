@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { stringify } from 'yaml';
+import { connectKube } from '../../../cluster/index.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import type { Site } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 3, workers: 0 };
+const etcd = { subnet: { $patch: 'delete' }, advertisedSubnets: ['127.0.0.0/8'] };
+/** What many clusters have; it keeps etcd off the shared address. */
+const deaf = (text: string) =>
+  `${text}\n${stringify({ patches: { controlplane: [{ inline: { cluster: { etcd } } }] } })}`;
+
+/** An installed rack whose Kubernetes API answers nobody any more, while etcd goes on. */
+const at = (number: number, visit: (site: Site) => Promise<void>, change = (text: string) => text) =>
+  visitSite(
+    number,
+    {
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => change(resizeRackFile(text, size)),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      await site.rack.setKubernetes('down');
+      await visit(site);
+    },
+  );
+const members = (site: Site) =>
+  site.rack
+    .statistics()
+    .etcdMembers.map(({ hostname }) => hostname)
+    .toSorted();
+const nodes = async (site: Site) => {
+  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+  const found = await kube.list('v1', 'Node');
+  await kube.close();
+  return found.map(({ metadata }) => metadata.name).toSorted();
+};
+const reboot = async (site: Site, ...names: readonly string[]) => {
+  for (const name of names) await site.rack.machine(name).powerOff();
+  for (const name of names) site.rack.machine(name).powerOn();
+};
+
+describe('while etcd goes on and the Kubernetes API is down', () => {
+  it.concurrent.each([
+    { number: 203, how: 'reset', flags: [] },
+    { number: 204, how: 'reset --dead', flags: ['--dead'] },
+  ])('a control plane is taken out by $how, and out of Kubernetes once that is back', ({ number, flags }) =>
+    at(number, async (site) => {
+      if (flags.length > 0) await site.rack.machine('cp-3').powerOff();
+      const reset = () => site.run(['reset', 'cp-3', 'rack.yaml', ...flags, '--yes', '--confirm', 'cp-3']);
+      const run = await reset();
+      expectExit(run, 0);
+      expect(members(site)).toEqual(['cp-1', 'cp-2']);
+      expect(run.events.at(-1)).toMatchObject({
+        outcome: expect.stringMatching(/Kubernetes does not answer, and still lists cp-3/) as string,
+        next: expect.stringMatching(/^rackwright reset cp-3/) as string,
+      });
+      await site.rack.setKubernetes('up');
+      expect(await nodes(site)).toContain('cp-3');
+      expectExit(await reset(), 0);
+      expect(await nodes(site)).toEqual(['cp-1', 'cp-2']);
+    }),
+  );
+
+  it.concurrent('others take a member out whose Talos was booted since, and finds etcd nowhere', () =>
+    at(
+      205,
+      async (site) => {
+        await reboot(site, 'cp-3');
+        expectExit(await site.run(['reset', 'cp-3', 'rack.yaml', '--yes', '--confirm', 'cp-3']), 0);
+        expect(members(site)).toEqual(['cp-1', 'cp-2']);
+      },
+      deaf,
+    ));
+
+  it.concurrent('nobody is taken out, and the way out is named, where no Talos finds etcd', () =>
+    at(
+      206,
+      async (site) => {
+        await reboot(site, 'cp-1', 'cp-2', 'cp-3');
+        const run = await site.run(['reset', 'cp-3', 'rack.yaml', '--yes', '--confirm', 'cp-3']);
+        expectExit(run, 3, 'agent/etcd-out-of-reach');
+        expect(members(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
+      },
+      deaf,
+    ));
+});

@@ -1,0 +1,81 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { faultFrom } from '../../../core/fault.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { faultsOf } from '../site/expect-exit.ts';
+import { membersAt, visitCluster } from '../site/visit-cluster.ts';
+import { wipesOf } from '../site/visit-site.ts';
+
+/** `npm run test:kills` draws many more. */
+const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
+const spares = 2;
+
+const turn = fc.record({
+  what: fc.constantFrom('dies', 'dies', 'returns', 'remove', 'replace', 'replace'),
+  name: fc.constantFrom('cp-1', 'cp-2', 'cp-3'),
+  /** Records of the journal after which its command is killed, and not run again. */
+  killAfter: fc.option(fc.integer({ min: 2, max: 16 }), { nil: undefined, freq: 2 }),
+});
+type Turn = typeof turn extends fc.Arbitrary<infer One> ? One : never;
+
+const hardest: Turn[] = (
+  [
+    ['replace', 'cp-2'],
+    ['dies', 'cp-2'],
+    ['remove', 'cp-1'],
+    ['dies', 'cp-3'],
+    ['replace', 'cp-2'],
+    ['returns', 'cp-3'],
+    ['replace', 'cp-2'],
+    ['returns', 'cp-2'],
+  ] as const
+).map(([what, name]) => ({ what, name, killAfter: undefined }));
+
+const live = (turns: readonly Turn[]) =>
+  visitCluster(94, { controlPlanes: 3, workers: 0, spares }, async (site, putSpareInto) => {
+    /** The spare that an entry of the rack file means by now. */
+    const successors = new Map<string, string>();
+    const wipes = (but: string | undefined) =>
+      [...site.rack.statistics().machines.keys()].filter((one) => one !== but).map((one) => [one, wipesOf(site, one)]);
+    const told: string[] = [];
+    for (const { what, name, killAfter } of turns) {
+      if (what === 'replace' && !successors.has(name) && successors.size < spares)
+        successors.set(name, await putSpareInto(name));
+      const meant = successors.get(name) ?? name;
+      const named = what === 'remove' || what === 'replace' ? meant : undefined;
+      const before = { wipes: wipes(named), members: membersAt(site).filter((one) => one !== name) };
+      if (what === 'dies') for (const one of [name, meant]) await site.rack.machine(one).powerOff();
+      // With its old disk, whoever has its place.
+      else if (what === 'returns') site.rack.machine(name).powerOn();
+      else {
+        if (what === 'replace' && meant !== name) site.rack.machine(meant).powerOn();
+        const run = await site.run(
+          ['node', what, name, '--yes', '--confirm', name, '--wait', '5'],
+          killAfter === undefined ? {} : { killAfter },
+        );
+        expect(run.err).toBe('');
+        told.push(`${what} ${name}: ${faultsOf(run)[0]?.title ?? run.exitCode}`);
+        expect(faultsOf(run).filter(({ code }) => code === faultFrom(new Error('a bug')).code)).toEqual([]);
+      }
+      await site.clock.sleep(minutes(what === 'returns' ? 4 : 1));
+      const members = membersAt(site);
+      const { bootstraps, rashRemovals, usurpations } = site.rack.statistics();
+      expect({ bootstraps, rashRemovals, usurpations }).toEqual({ bootstraps: 1, rashRemovals: 0, usurpations: 0 });
+      expect(members).toEqual(expect.arrayContaining(before.members));
+      expect(wipes(named)).toEqual(before.wipes);
+    }
+    if (turns === hardest)
+      expect([membersAt(site), wipesOf(site, 'cp-4')], told.join('\n')).toEqual([['cp-1', 'cp-2', 'cp-3'], 1]);
+  });
+
+it(
+  'no order of deaths, returns, removals and replacements costs the majority, gives one seat to two, or wipes who was not named',
+  { timeout: isWhole ? 7_200_000 : 600_000 },
+  () =>
+    fc.assert(fc.asyncProperty(fc.array(turn, { minLength: 4, maxLength: 7 }), live), {
+      examples: [[hardest]],
+      numRuns: isWhole ? 25 : 2,
+      seed: 15,
+      endOnFailure: true,
+    }),
+);

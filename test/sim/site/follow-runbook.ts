@@ -1,0 +1,48 @@
+import { readFile } from 'node:fs/promises';
+import { expect } from 'vitest';
+import type { StampedEvent } from '../../../core/event.ts';
+import { expectExit } from './expect-exit.ts';
+import type { Site, SiteRun } from './start-site.ts';
+
+/** `npm run test:kills` kills behind each. */
+const killAfter = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 6;
+
+export interface Reader {
+  /** The names that he types when he is asked. */
+  readonly types?: readonly string[];
+  /** The fault that the last command may end with, which is for him to mend. */
+  readonly leftWith?: string;
+  readonly onEvent?: (event: StampedEvent) => void;
+}
+
+/**
+ * Runs the commands of a page of docs/runbooks as they stand there, with flags for the answers of its reader. Each is killed behind records
+ * that are new to the journal, and run again until it ends. Gives the cases that were found on the way.
+ */
+export async function followRunbook(
+  site: Site,
+  page: string,
+  { types = [], leftWith, onEvent = () => undefined }: Reader = {},
+): Promise<readonly string[]> {
+  const text = await readFile(`docs/runbooks/${page}.md`, 'utf8');
+  const commands = [...text.matchAll(/^ {4}rackwright ([^#\n]+)/gm)].map(([, words = '']) => words.trim().split(' '));
+  expect(commands).not.toEqual([]);
+  const answers = ['--yes', ...types.flatMap((name) => ['--confirm', name])];
+  const found = new Set<string>();
+  for (const argv of commands) {
+    if (argv.includes('--dry-run')) {
+      const before = await site.journal();
+      expectExit(await site.run(argv), 2);
+      expect(await site.journal()).toEqual(before);
+      continue;
+    }
+    let run: SiteRun;
+    do {
+      run = await site.run([...argv, ...answers], { killAfter, countsNews: true, onEvent });
+      for (const event of run.events) if (event.type === 'trouble.found') found.add(event.kind);
+    } while (run.signal === 'SIGKILL');
+    if (leftWith === undefined || run.exitCode === 0) expectExit(run, 0);
+    else expectExit(run, 3, leftWith);
+  }
+  return [...found];
+}

@@ -1,0 +1,32 @@
+import { resolve } from 'node:path';
+import { stringify } from 'yaml';
+import { largeRack } from '../../lab/large-rack.ts';
+import { type Site, startSite } from './start-site.ts';
+
+/** That of the network of a large rack: one stands at a time, and not beside the suite `sim`. */
+const number = 106;
+
+/** A site with three control planes, and workers up to so many machines, `m-0001` and on. Its rack file wants Talos v1.13.8. */
+export function startLargeSite({
+  machines,
+  ...wish
+}: { readonly machines: number } & Pick<
+  Parameters<typeof startSite>[0],
+  'speed' | 'isRealTime' | 'launch'
+>): Promise<Site> {
+  const { scenario, rackFile } = largeRack({
+    machines,
+    speed: wish.speed,
+    bootServer: {
+      address: '127.0.0.1',
+      dhcpPort: 20_000 + number,
+      proxyDhcpPort: 21_000 + number,
+      tftpPort: 22_000 + number,
+    },
+    httpPort: 23_000 + number,
+    ukiPath: 'talos.efi',
+    fluxManifestPath: resolve('test/lab/flux-install.yaml'),
+  });
+  const text = stringify({ ...rackFile, name: 'demo', talos: { version: 'v1.13.8' } });
+  return startSite({ ...wish, number, change: () => scenario, changeFile: () => text });
+}

@@ -1,0 +1,216 @@
+import { spawn } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import type { StampedEvent } from '../../../core/event.ts';
+import type { Clock } from '../../../core/ports.ts';
+import { demoScenario } from '../../lab/demo-rack.ts';
+import { renderDemoRackFile } from '../../lab/render-demo-rack-file.ts';
+import type { RackScenario } from '../../lab/scenario.ts';
+import { maintenanceIdentity } from '../../lab/sim-pki.ts';
+import { type SimRack, startRack } from '../../lab/sim-rack.ts';
+import { realTime, shareTime } from '../../lab/time/shared-time.ts';
+
+export interface SiteRun {
+  /** `null` when a signal ended it. */
+  readonly exitCode: number | null;
+  readonly signal: string | null;
+  readonly events: readonly StampedEvent[];
+  /** Standard output, as it came. */
+  readonly out: string;
+  readonly err: string;
+}
+
+export interface Site {
+  readonly rack: SimRack;
+  /** The time that the rack and every command have. */
+  readonly clock: Clock;
+  readonly folder: string;
+  readonly ports: { readonly dhcp: number; readonly proxyDhcp: number; readonly tftp: number; readonly http: number };
+  /** Runs `up` on this rack in a process of its own, with JSON events. */
+  up(flags?: readonly string[], more?: RunWishes): Promise<SiteRun>;
+  /** Runs another command in the same way; `-o json` is added. */
+  run(argv: readonly string[], more?: RunWishes): Promise<SiteRun>;
+  file(name: string): Promise<{ text: string; mode: number }>;
+  journal(): Promise<readonly { record: { type: string; step?: string } }[]>;
+  changeFile(change: (rackFile: string) => string): Promise<void>;
+  close(): Promise<void>;
+}
+
+interface RunWishes {
+  /** SIGKILL when this process has written so many records of its journal. */
+  readonly killAfter?: number;
+  /** The disk is full when this process has written so many records of its journal. */
+  readonly fullAfter?: number;
+  /** Only records are counted of a kind and step that the journal did not hold before. */
+  readonly countsNews?: true;
+  /** `interrupt`: as Ctrl-C, or as the system ends a service; `kill`: SIGKILL. */
+  readonly onEvent?: (event: StampedEvent, interrupt: (signal?: 'SIGTERM') => void, kill: () => void) => void;
+  /** This computer's clock leaps by so many hours after so many records of the journal. */
+  readonly leaps?: readonly { readonly after: number; readonly hours: number }[];
+  /** For a command that has no events to tell: nothing is added to it. */
+  readonly isPlain?: true;
+}
+
+/** Where bundle-program.ts has put it. */
+const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/test/sim/site');
+const program = join(programFolder, 'rackwright-in-lab.js');
+
+/** Of the management controllers of a site. */
+export const bmcLogin = { user: 'operator', password: 'not the factory’s' };
+
+/** A simulated rack that is switched on, a folder with its rack file, and an operator who can run the command on it. */
+export async function startSite(options: {
+  /**
+   * Racks that run at the same time need different ones, in whatever file they are:
+   * - 1 to 45 and 200: kill-anywhere
+   * - 46 to 60: upgrade
+   * - 61 to 69: test/attack/clone
+   * - 71 and 72: test/attack/behind-the-plan
+   * - 73 to 76 and 90 to 93: kill-recover
+   * - 94: recover-schedules
+   * - 81 to 88: power
+   * - 89: upgrade-kubernetes
+   * - 95 to 100: upgrade-systems
+   * - 101 to 129: faults
+   * - 130 to 173: the others
+   * - 174 to 185: kill-matrix
+   * - 186: status
+   * - 187: named-address
+   * - 190 to 199: fault-schedules
+   * - 201: full-disk
+   * - 203 to 206: kubernetes-down
+   * - 207 to 210: test/attack/operators, secrets, own-computer
+   * - 211: test/attack/floods
+   * - 215: diff
+   * - 216 to 218: settings
+   * - 219: orders
+   * - 226: platform
+   * - 228: agent
+   * - 229: rack-power
+   * - 230 to 236: recover
+   * - 237 and 248: storage-apply
+   * - 238 to 241: kill-upgrade
+   * - 242 to 244: upgrade-schedules
+   * - 245: upgrade-path
+   * - 246 and 247: rotate
+   */
+  readonly number: number;
+  /** How many times as fast as ours its time goes, on a computer that keeps up. */
+  readonly speed: number;
+  /** Its time is that of this computer, whatever `speed` says. */
+  readonly isRealTime?: boolean;
+  readonly change?: (scenario: RackScenario) => RackScenario;
+  readonly changeFile?: (rackFile: string) => string;
+  /** Machines have management controllers, and are off until somebody switches them on. */
+  readonly withBmc?: true;
+  /** What starts the program of a command, when it is not this Node: the command may run on another host of the rack's network. */
+  readonly launch?: readonly string[];
+}): Promise<Site> {
+  const { number, speed, change = (same: RackScenario) => same, changeFile = (same: string) => same } = options;
+  const [launcher = process.execPath, ...launching] = options.launch ?? [];
+  const folder = await mkdtemp(join(tmpdir(), 'rackwright-site-'));
+  await writeFile(join(folder, 'talos.efi'), Buffer.alloc(400_000, 'UKI'));
+  const ports = { dhcp: 20_000 + number, proxyDhcp: 21_000 + number, tftp: 22_000 + number, http: 23_000 + number };
+  const fluxManifestPath = resolve('test/lab/flux-install.yaml');
+  const consoles = join(folder, 'consoles');
+  const bmc = options.withBmc
+    ? { port: 24_000 + number, identity: await maintenanceIdentity([], nodeClock), login: bmcLogin, consoles }
+    : undefined;
+  if (bmc !== undefined) await mkdir(consoles);
+  // Where `ipmitool` is that of the simulated controllers.
+  const path = `${bmc === undefined ? '' : `${resolve('test/lab/bmc')}:`}${process.env['PATH']}`;
+  const rackFile = renderDemoRackFile({
+    ...{ ukiPath: 'talos.efi', fluxManifestPath, ports },
+    ...(bmc && { bmc: { port: bmc.port, certificate: new X509Certificate(bmc.identity.cert).fingerprint256 } }),
+  });
+  await writeFile(join(folder, 'rack.yaml'), changeFile(inSubnet(number, rackFile)));
+  const bootServer = {
+    address: '127.0.0.1',
+    dhcpPort: ports.dhcp,
+    proxyDhcpPort: ports.proxyDhcp,
+    tftpPort: ports.tftp,
+  };
+  const { machines, lan, ...rest } = demoScenario({ bootServer, speed, seed: number });
+  const scenario = change({
+    ...rest,
+    ...(bmc && { bmc }),
+    lan: { ...lan, dhcpServer: inSubnet(number, lan.dhcpServer) },
+    machines: machines.map((machine) => ({ ...machine, leasedAddress: inSubnet(number, machine.leasedAddress) })),
+  });
+  const time = options.isRealTime ? realTime : shareTime(options);
+  const rack = await startRack(scenario, time.clock).catch(async (reason: unknown) => {
+    await time.close();
+    throw reason;
+  });
+  if (bmc === undefined) rack.powerOn();
+
+  const site: Site = {
+    rack,
+    clock: time.clock,
+    folder,
+    ports,
+    up: (flags = ['--yes', '--confirm', 'demo'], more = {}) => site.run(['up', 'rack.yaml', ...flags], more),
+    async run(argv, { killAfter, fullAfter, countsNews, leaps = [], onEvent, isPlain } = {}) {
+      const kill = killAfter === undefined ? [] : ['--kill-after', String(killAfter)];
+      if (countsNews) kill.push('--news-only');
+      if (fullAfter !== undefined) kill.push('--full-after', String(fullAfter));
+      const leap = leaps.map(({ after, hours }) => `--leap=${after}:${hours}`);
+      const more = isPlain ? [] : ['-o', 'json'];
+      const child = spawn(launcher, [...launching, program, ...kill, ...leap, '--', ...argv, ...more], {
+        cwd: folder,
+        env: { PATH: path, HOME: folder, NODE_COMPILE_CACHE: programFolder },
+        stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+      });
+      time.join(child);
+      const { stdout, stderr } = child;
+      if (stdout === null || stderr === null) throw new Error('its output is not piped');
+      const events: StampedEvent[] = [];
+      let rest = '';
+      let out = '';
+      stdout.setEncoding('utf8').on('data', (chunk: string) => {
+        out += chunk;
+        const lines = (rest + chunk).split('\n');
+        rest = lines.pop() ?? '';
+        for (const line of isPlain ? [] : lines) {
+          const event = JSON.parse(line) as StampedEvent;
+          events.push(event);
+          onEvent?.(
+            event,
+            (by) => child.kill(by ?? 'SIGINT'),
+            () => child.kill('SIGKILL'),
+          );
+        }
+      });
+      const err = text(stderr);
+      const [exitCode, signal] = (await once(child, 'close')) as [number | null, string | null];
+      return { exitCode, signal, events, out, err: await err };
+    },
+    async file(name) {
+      const path = join(folder, name);
+      return { text: await readFile(path, 'utf8'), mode: (await stat(path)).mode & 0o777 };
+    },
+    async journal() {
+      const path = join(folder, '.local/state/rackwright/demo/journal.jsonl');
+      const lines = (await readFile(path, 'utf8')).trimEnd().split('\n');
+      return lines.map((line) => JSON.parse(line) as { record: { type: string; step?: string } });
+    },
+    async changeFile(change) {
+      const path = join(folder, 'rack.yaml');
+      await writeFile(path, change(await readFile(path, 'utf8')));
+    },
+    async close() {
+      await rack.close();
+      await time.close();
+      await rm(folder, { recursive: true, force: true });
+    },
+  };
+  return site;
+}
+
+/** The demo's addresses, moved to where this site's rack has loopback to itself. */
+const inSubnet = (number: number, text: string) => text.replaceAll('127.77.', `127.${number}.`);

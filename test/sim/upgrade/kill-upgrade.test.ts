@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest';
+import { connectKube, isCordoned } from '../../../cluster/index.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import type { Site, SiteRun } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+/**
+ * Three control planes and three workers go from each supported Talos to the next. With RACKWRIGHT_EVERY_RECORD=1 a SIGKILL follows
+ * every single record of the journal; else every seventh, on one of these ways and with one worker.
+ */
+const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
+const killAfter = isWhole ? 1 : 7;
+const ways = [
+  { from: 'v1.11.6', to: 'v1.12.11', number: 238 },
+  { from: 'v1.12.11', to: 'v1.13.9', number: 239 },
+  { from: 'v1.13.9', to: 'v1.14.5', number: 240 },
+  { from: 'v1.14.5', to: 'v1.15.0', number: 241 },
+].filter(({ number }) => isWhole || number === 240);
+
+const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', ...(isWhole ? ['node-2', 'node-3'] : [])];
+/** Somebody has cordoned it, for a reason of his own. */
+const theirs = 'node-1';
+
+async function withKube<T>(site: Site, use: (kube: ReturnType<typeof connectKube>) => Promise<T>): Promise<T> {
+  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+  try {
+    return await use(kube);
+  } finally {
+    await kube.close();
+  }
+}
+
+async function endState(site: Site) {
+  const { machines, etcdMembers } = site.rack.statistics();
+  const nodes = await withKube(site, (kube) => kube.list('v1', 'Node'));
+  return {
+    upgrades: Object.fromEntries(names.map((name) => [name, machines.get(name)?.upgrades])),
+    members: etcdMembers.map(({ hostname, isLearner }) => `${hostname}${isLearner ? '?' : ''}`).toSorted(),
+    marked: nodes.filter(({ metadata }) => JSON.stringify(metadata.annotations ?? {}).includes('cordoned-for')).length,
+    settled: (await site.journal())
+      .flatMap(({ record: { type, step = '' } }) =>
+        type === 'step.confirmed' && step.startsWith('settle/') ? [step] : [],
+      )
+      .toSorted(),
+    cordoned: nodes.filter(isCordoned).map(({ metadata }) => metadata.name),
+  };
+}
+
+/** Between the moment at which a machine has its new system and its reboot the journal has no record, and a second install could do most harm. */
+function whenWritten(site: Site, tell: () => void): void {
+  for (const name of names)
+    for (const { install } of site.rack.machine(name).disks) if (install !== undefined) install.boot.onWritten = tell;
+}
+
+/** One life is dozens of starts of the command. */
+const timeout = 1_800_000;
+
+describe('rackwright upgrade, killed behind records of its journal and whenever a machine has its new system', () => {
+  it.concurrent.each(ways)(
+    'comes from Talos $from to $to with one install on each machine, and leaves the cordons of others',
+    async ({ from, to, number }) => {
+      const size = {
+        ...{ controlPlanes: 3, workers: names.length - 3 },
+        ...{ talosVersion: from, kubernetesVersion: 'v1.34.1' },
+      };
+      const wish = {
+        change: (scenario: Parameters<typeof resizeScenario>[0]) => resizeScenario(scenario, size),
+        changeFile: (text: string) => resizeRackFile(text, size),
+      };
+      await visitSite(number, wish, async (site) => {
+        expectExit(await site.up(), 0);
+        await withKube(site, (kube) =>
+          kube.change({ apiVersion: 'v1', kind: 'Node', metadata: { name: theirs }, spec: { unschedulable: true } }),
+        );
+        await site.changeFile((text) => text.replace(from, to));
+        let killNow = () => undefined as unknown;
+        whenWritten(site, () => killNow());
+        let kills = 0;
+        let last: SiteRun;
+        do {
+          last = await site.run(['upgrade', 'rack.yaml', '--yes'], {
+            ...{ killAfter, countsNews: true },
+            onEvent: (_event, _interrupt, kill) => {
+              killNow = kill;
+            },
+          });
+        } while (last.signal === 'SIGKILL' && ++kills);
+        expectExit(last, 0);
+        // Each machine is fetched for, cordoned, upgraded and uncordoned, with a record before and behind each.
+        expect(kills).toBeGreaterThan(names.length + (isWhole ? names.length * 8 : 3));
+        expect(await endState(site)).toEqual({
+          upgrades: Object.fromEntries(names.map((name) => [name, [to]])),
+          members: ['cp-1', 'cp-2', 'cp-3'],
+          marked: 0,
+          settled: names.map((name) => `settle/${name}`),
+          cordoned: [theirs],
+        });
+      });
+    },
+    timeout,
+  );
+});

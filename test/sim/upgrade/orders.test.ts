@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import type { StampedEvent } from '../../../core/event.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 1, workers: 2 };
+const upgrade = ['upgrade', 'rack.yaml', '--yes', '--only', 'os', '--machine', 'node-1', '--machine', 'node-2'];
+const isPaused = (event: StampedEvent) => event.type === 'step.waiting' && event.reason.startsWith('paused: ');
+
+it('an upgrade is paused, killed, still paused, ended, kept off a machine, planned and finished by others', () =>
+  visitSite(
+    219,
+    {
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+      const tell = async (...argv: string[]) =>
+        expect((await site.run([...argv, 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
+
+      const telling: Promise<void>[] = [];
+      const first = await site.run(upgrade, {
+        onEvent(event, _, kill) {
+          if (event.type === 'step.started' && event.step === 'upgrade/node-1') telling.push(tell('pause'));
+          if (isPaused(event)) kill();
+        },
+      });
+      // The machine that was under way is whole again, and the other one was not begun.
+      expect(first.events.flatMap((one) => (one.type === 'step.done' ? [one.step] : [])).at(-1)).toBe(
+        'uncordon/node-1',
+      );
+      const second = await site.run(upgrade, {
+        onEvent(event) {
+          // Once: a second word would be that it has to hurry.
+          if (isPaused(event) && telling.length === 1) telling.push(tell('abort'));
+        },
+      });
+      expectExit(second, 130);
+      expect(second.events.at(-1)).toMatchObject({ next: expect.stringContaining('rackwright upgrade') as string });
+      await Promise.all(telling);
+      await tell('resume');
+
+      await tell('lock', 'node-2', '--reason', 'memory is changed');
+      expectExit(await site.run(upgrade), 3, 'rack/machine-locked');
+      await tell('unlock', 'node-2');
+
+      // Planned by one, and done by another who has said nothing else.
+      const plan = ['plan', 'upgrade', 'rack.yaml', '--only', 'os', '--machine', 'node-2', '--out', 'node-2.yaml'];
+      expectExit(await site.run(plan), 2);
+      const apply = ['apply', 'node-2.yaml', '--yes'];
+      await site.changeFile((text) => text.replace('v1.13.9', 'v1.13.10'));
+      expectExit(await site.run(apply), 3, 'agent/not-as-planned');
+      await site.changeFile((text) => text.replace('v1.13.10', 'v1.13.9'));
+      expectExit(await site.run(apply), 0);
+      expectExit(await site.run(upgrade), 0);
+    },
+  ));

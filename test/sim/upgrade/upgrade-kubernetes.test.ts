@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { connectKube, type KubeClient } from '../../../cluster/index.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import type { Site } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 3, workers: 1 };
+const upgrade = ['upgrade', 'rack.yaml', '--only', 'kubernetes', '--yes'];
+
+/** What changed a part of Kubernetes on a machine: each beginning and each end, in their order. */
+const changes = async (site: Site) =>
+  (await site.journal()).flatMap(({ record: { type, step = '' } }) =>
+    /^step\.(started|confirmed)$/.test(type) && /^kube.*\//.test(step) ? [step] : [],
+  );
+
+/** What the API server, each node and each pod say that they run. */
+async function releases(kube: KubeClient): Promise<readonly string[]> {
+  const objects = [await kube.list('v1', 'Node'), await kube.list('v1', 'Pod', 'kube-system')];
+  const found = JSON.stringify(objects).matchAll(/v1\.3[45]\.\d/g);
+  return [...new Set([await kube.version(), ...Array.from(found, ([release]) => release)])];
+}
+
+it('Kubernetes goes to its next minor one part and one machine at a time, also when the command is killed on the way', () =>
+  visitSite(
+    89,
+    { speed: 60, change: (rack) => resizeScenario(rack, size), changeFile: (text) => resizeRackFile(text, size) },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+      const dns = {
+        ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'coredns', namespace: 'kube-system' } },
+        spec: { replicas: 2, template: { spec: { containers: [{ name: 'coredns', image: 'coredns:old' }] } } },
+      };
+      await kube.applyFor('talos', dns, {});
+      await site.changeFile((text) => text.replace('v1.34.1', 'v1.35.0'));
+
+      // It was about to send its second machine the new image.
+      expect((await site.run(upgrade, { killAfter: 24 })).signal).toBe('SIGKILL');
+      expect((await site.journal()).at(-1)?.record.type).toBe('config.sent');
+      expectExit(await site.run(upgrade), 0);
+      const steps = await changes(site);
+      const controlPlanes = [...new Set(steps.map((step) => step.split('/')[1]!))].slice(0, 3);
+      expect(controlPlanes.toSorted()).toEqual(['cp-1', 'cp-2', 'cp-3']);
+      const each = (part: string, machines = controlPlanes) =>
+        machines.flatMap((name) => [`${part}/${name}`, `${part}/${name}`]);
+      expect(steps).toEqual([
+        ...each('kube-apiserver').toSpliced(2, 0, `kube-apiserver/${controlPlanes[1]}`),
+        ...each('kube-controller-manager'),
+        ...each('kube-scheduler'),
+        ...each('kubelet', ['node-1', ...controlPlanes]),
+      ]);
+
+      expect(await releases(kube)).toEqual(['v1.35.0']);
+      const live = await kube.get('apps/v1', 'Deployment', 'coredns', 'kube-system');
+      await kube.close();
+      expect(JSON.stringify(live?.['spec'])).not.toContain('coredns:old');
+      // What the machines say now, and not what the run remembers; and an install of the whole rack knows it.
+      expect((await site.run(['diff', 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
+      expectExit(await site.up(['--dry-run']), 0);
+    },
+  ));

@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import type { StampedEvent } from '../../../core/event.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import type { Site, SiteRun } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 1, workers: 2, talosVersion: 'v1.11.6', kubernetesVersion: 'v1.34.1' };
+const names = ['cp-1', 'node-1', 'node-2'];
+
+const wants = (site: Site, version: string) => site.changeFile((text) => text.replace(/v1\.1[1-5]\.\d+/, version));
+
+/** Every system that an installer wrote on each machine since the rack was installed. */
+const upgrades = (site: Site) => names.map((name) => site.rack.statistics().machines.get(name)?.upgrades);
+
+const stepsOf = ({ events }: SiteRun, type: 'step.started' | 'step.done', kind: string) =>
+  events.flatMap((event) => (event.type === type && event.step.startsWith(`${kind}/`) ? [event.machine] : []));
+
+/** From so many hours ago or ahead on, for two hours. */
+function windowFrom(hours: number): string {
+  const at = (from: number) => new Date(Date.now() + from * 3_600_000).toTimeString().slice(0, 5);
+  return `${at(hours)}-${at(hours + 2)}`;
+}
+
+it('a cluster of the oldest Talos comes to the newest: over what was left out, a canary first, in its window, with time to soak', () =>
+  visitSite(
+    245,
+    {
+      speed: 60,
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      const upgrade = ['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
+
+      await wants(site, 'v1.13.9');
+      expectExit(await site.run(upgrade), 3, 'agent/upgrade-path');
+      expect(upgrades(site)).toEqual(names.map(() => []));
+      const walk = await site.run([...upgrade, '--canary', 'node-2', '--through', 'v1.12.11']);
+      expectExit(walk, 0);
+      expect(stepsOf(walk, 'step.started', 'upgrade')).toEqual([
+        'node-2',
+        'cp-1',
+        'node-1',
+        'node-2',
+        'cp-1',
+        'node-1',
+      ]);
+      expect(upgrades(site)).toEqual(names.map(() => ['v1.12.11', 'v1.13.9']));
+
+      await wants(site, 'v1.14.8');
+      const early = await site.run([...upgrade, '--window', windowFrom(3)], {
+        onEvent(event, interrupt) {
+          if (event.type === 'step.waiting' && event.step.startsWith('window/')) interrupt();
+        },
+      });
+      expectExit(early, 130);
+      expect(stepsOf(early, 'step.started', 'cordon')).toEqual([]);
+      const heard: { readonly event: StampedEvent; readonly at: number }[] = [];
+      const slow = await site.run([...upgrade, '--window', windowFrom(-1), '--soak', '2'], {
+        onEvent: (event) => heard.push({ event, at: site.clock.monotonic() }),
+      });
+      expectExit(slow, 0);
+      const when = (type: StampedEvent['type'], step: string) =>
+        heard.find(({ event }) => event.type === type && 'step' in event && event.step === step)?.at ?? Number.NaN;
+      // What is told is heard a moment later.
+      expect(when('step.started', 'cordon/node-1') - when('step.done', 'uncordon/cp-1')).toBeGreaterThan(minutes(1.9));
+
+      await wants(site, 'v1.15.0');
+      expectExit(await site.run(upgrade), 0);
+      expect(upgrades(site)).toEqual(names.map(() => ['v1.12.11', 'v1.13.9', 'v1.14.8', 'v1.15.0']));
+      expect((await site.run(['diff', 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
+    },
+  ));

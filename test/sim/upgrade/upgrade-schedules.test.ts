@@ -1,0 +1,199 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { connectKube, isCordoned } from '../../../cluster/index.ts';
+import { minutes, seconds } from '../../../core/values/millis.ts';
+import type { MachineFault } from '../../lab/scenario.ts';
+import { describeRun, expectExit, faultsOf } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { secondComputerWithKeys } from '../site/second-computer.ts';
+import type { Site, SiteRun } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+/** `npm run test:kills` draws many more, and looks for the simplest that fails. */
+const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
+const size = { controlPlanes: 3, workers: 1 };
+const names = ['cp-1', 'cp-2', 'cp-3', 'node-1'] as const;
+type Name = (typeof names)[number];
+let life = 0;
+
+/** What goes wrong while one rack is upgraded. Smaller is simpler: fast-check takes parts away until the rest still fails. */
+interface Schedule {
+  readonly faults: readonly { readonly machine: Name; readonly fault: MachineFault }[];
+  /** The shared address answers nobody for a minute from the moment on at which this machine goes down. */
+  readonly staleAddress: Name | undefined;
+  /** No budget ever lets the pod of this machine go. */
+  readonly stuckOn: Name | undefined;
+  /** This computer's clock leaps after so many records. */
+  readonly leap: { readonly after: number; readonly hours: number } | undefined;
+  /** Somebody at another computer wants the same at the same time. */
+  readonly isTwo: boolean;
+  /** SIGKILL after so many records, run by run. */
+  readonly kills: readonly number[];
+}
+
+const machine = fc.constantFrom(...names);
+const once = (kind: 'upgrade-panics' | 'upgrade-hangs' | 'upgrade-fails' | 'shutdown-hangs') =>
+  fc.constant({ kind, times: 1 } as const);
+const fault = fc.oneof(once('upgrade-panics'), once('upgrade-hangs'), once('upgrade-fails'), once('shutdown-hangs'));
+const maybe = <T>(some: fc.Arbitrary<T>) => fc.option(some, { nil: undefined });
+const schedules: fc.Arbitrary<Schedule> = fc.record({
+  faults: fc.uniqueArray(fc.record({ machine, fault }), { maxLength: 2, selector: (one) => one.machine }),
+  staleAddress: maybe(machine),
+  stuckOn: maybe(machine),
+  leap: maybe(fc.record({ after: fc.integer({ min: 2, max: 20 }), hours: fc.constantFrom(-8760, -1, 1, 8760) })),
+  isTwo: fc.boolean(),
+  kills: fc.array(fc.integer({ min: 2, max: 20 }), { maxLength: 2 }),
+});
+
+const nothing: Schedule = {
+  ...{ faults: [], staleAddress: undefined, stuckOn: undefined, leap: undefined, isTwo: false, kills: [] },
+};
+const only = (name: Name, kind: MachineFault['kind']) => [{ machine: name, fault: { kind, times: 1 } as MachineFault }];
+
+/** All kinds, however few are drawn. The first is what CI has time for. */
+const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
+  {
+    what: 'a machine falls back, while two operators do the same, one of them is killed, and the shared address answers nobody',
+    ...{ faults: only('cp-2', 'upgrade-panics'), staleAddress: 'cp-1', isTwo: true, kills: [9] },
+  },
+  {
+    what: 'a shutdown hangs, and a budget never lets a pod go',
+    ...{ faults: only('cp-1', 'shutdown-hangs'), stuckOn: 'node-1' },
+  },
+  {
+    what: 'a machine never comes back, our clock leaps by a year, and the command is killed',
+    ...{ faults: only('cp-3', 'upgrade-hangs'), leap: { after: 5, hours: 8760 }, kills: [9] },
+  },
+];
+
+/** Nobody waits longer for something to happen; whoever ends the run switches machines off and on that do not come back. */
+const patience = minutes(4);
+
+/** The whole command once, with a person before it who presses Ctrl-C when nothing comes to its end any more. */
+async function runOnce(site: Site, argv: readonly string[], { staleAddress, leap }: Schedule, killAfter?: number) {
+  const over = new AbortController();
+  let interrupt = () => undefined as unknown;
+  let heard = site.clock.monotonic();
+  const watching = (async () => {
+    while (!over.signal.aborted) {
+      await site.clock.sleep(seconds(10), over.signal);
+      if (site.clock.monotonic() - heard > patience) interrupt();
+    }
+  })();
+  const run = await site.run(['upgrade', ...argv, '--yes'], {
+    ...(killAfter === undefined ? {} : { killAfter }),
+    ...(leap === undefined ? {} : { leaps: [leap] }),
+    onEvent: (event, leave) => {
+      interrupt = leave;
+      if (event.type === 'step.done' || event.type === 'step.started') heard = site.clock.monotonic();
+      if (event.type !== 'step.started' || event.step !== `upgrade/${staleAddress}`) return;
+      void site.rack.setKubernetes('down');
+      void site.clock.sleep(minutes(1)).then(() => site.rack.setKubernetes('up'));
+    },
+  });
+  over.abort();
+  await watching;
+  return run;
+}
+
+async function keepPodOn(site: Site, node: string): Promise<void> {
+  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+  const metadata = { name: 'ledger', namespace: 'default', labels: { app: 'ledger' } };
+  await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: node } });
+  await kube.apply({
+    ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'ledger', namespace: 'default' } },
+    spec: { minAvailable: 1, selector: { matchLabels: { app: 'ledger' } } },
+  });
+  await kube.close();
+}
+
+/** Gives how often each machine had a system written. */
+async function live(schedule: Schedule): Promise<Readonly<Record<string, number>>> {
+  const { faults, stuckOn, isTwo, kills } = schedule;
+  const wish = {
+    change: (scenario: Parameters<typeof resizeScenario>[0]) => {
+      const small = resizeScenario(scenario, size);
+      const of = (name: string) => faults.filter((one) => one.machine === name).map((one) => one.fault);
+      return { ...small, machines: small.machines.map((one) => ({ ...one, faults: of(one.name) })) };
+    },
+    changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
+  };
+  const written: Record<string, number> = {};
+  await visitSite(242 + (life++ % 3), wish, async (site) => {
+    expectExit(await site.up(), 0);
+    await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+    if (stuckOn !== undefined) await keepPodOn(site, stuckOn);
+    const second = isTwo ? runOnce(site, await secondComputerWithKeys(site), schedule) : undefined;
+    const runs = [await runOnce(site, ['rack.yaml'], schedule, kills[0])];
+    if (second !== undefined) runs.push(await second);
+    // Machines that do not answer are what a person looks after, and the others are left alone.
+    for (const { machine: name, fault: one } of faults) {
+      if (one.kind !== 'shutdown-hangs') continue;
+      const hanging = site.rack.machine(name);
+      await hanging.powerOff();
+      hanging.powerOn();
+    }
+    // Whatever came out of it, he says the same again.
+    for (const killAfter of [...kills.slice(1), undefined])
+      runs.push(await runOnce(site, ['rack.yaml'], schedule, killAfter));
+    await check(site, schedule, runs);
+    for (const [name, { upgrades }] of site.rack.statistics().machines) written[name] = upgrades.length;
+  });
+  return written;
+}
+
+/** What holds however it ended. */
+async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly SiteRun[]): Promise<void> {
+  const { machines, departures } = site.rack.statistics();
+  const story = runs.map(describeRun).join('\n');
+  for (const { hostname, othersDown } of departures) expect([hostname, ...othersDown], story).toEqual([hostname]);
+  for (const name of names) expect(machines.get(name)?.upgrades.length, `${name}: ${story}`).toBeLessThanOrEqual(1);
+  const isDoomed = stuckOn !== undefined || faults.some((one) => /^upgrade-(panics|hangs)$/.test(one.fault.kind));
+  for (const run of runs) {
+    const codes = faultsOf(run).map(({ code }) => code);
+    expect(codes, story).not.toContain('core/unexpected');
+    if (run.signal === null && run.exitCode !== 0 && run.exitCode !== 130) expect(codes, story).not.toEqual([]);
+    expect(run.err, story).toBe('');
+    if (isDoomed) expect(run.exitCode, story).not.toBe(0);
+  }
+  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+  // The machine that was switched off and on may have had the shared address.
+  while (!(await kube.readyz().catch(() => false))) await site.clock.sleep(seconds(5));
+  const cordoned = (await kube.list('v1', 'Node')).filter(isCordoned).map(({ metadata }) => metadata.name);
+  await kube.close();
+  // Who did not come back is kept free of pods, and nobody else.
+  const ill = faults.map((one) => one.machine as string);
+  expect(
+    cordoned.filter((name) => !ill.includes(name)),
+    story,
+  ).toEqual([]);
+}
+
+/** One life is an install and up to three upgrades. */
+const timeout = 1_800_000;
+
+describe('an upgrade takes no second control plane down, and installs nothing twice', () => {
+  it.concurrent.each(isWhole ? examples : examples.slice(0, 1))(
+    'when $what',
+    async ({ what: _, ...schedule }) => {
+      // It has come as far as its fault.
+      const struck = Object.fromEntries((schedule.faults ?? []).map((one) => [one.machine, 1]));
+      expect(await live({ ...nothing, ...schedule })).toMatchObject(struck);
+    },
+    timeout,
+  );
+
+  // A seed of its own makes every run of the suite the same; another one may be given to look further.
+  if (isWhole)
+    it(
+      'whatever goes wrong',
+      () =>
+        fc.assert(
+          fc.asyncProperty(schedules, async (schedule) => {
+            await live(schedule);
+          }),
+          { seed: 20_260_102, numRuns: 30 },
+        ),
+      timeout * 10,
+    );
+});

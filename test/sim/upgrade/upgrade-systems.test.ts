@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import { connectKube, isCordoned } from '../../../cluster/index.ts';
+import { seconds } from '../../../core/values/millis.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import type { Site } from '../site/start-site.ts';
+import { visitSite, withFault } from '../site/visit-site.ts';
+
+/** An installed rack whose rack file wants Talos v1.13.9 now. */
+const at = (
+  number: number,
+  size: RackSize & { readonly talosVersion: string },
+  visit: (site: Site) => Promise<void>,
+  fault?: Parameters<typeof withFault>,
+) =>
+  visitSite(
+    number,
+    {
+      change: (scenario) => {
+        const resized = resizeScenario(scenario, size);
+        return fault === undefined ? resized : withFault(...fault)(resized);
+      },
+      changeFile: (text) => resizeRackFile(text, size),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      await site.changeFile((text) => text.replace(size.talosVersion, 'v1.13.9'));
+      await visit(site);
+    },
+  );
+
+describe('rackwright upgrade', () => {
+  it.concurrent('wants a reason for the outage of the only control plane, and brings Talos 1.12 to 1.13 by the older call', () =>
+    at(95, { controlPlanes: 1, workers: 1, talosVersion: 'v1.12.7' }, async (site) => {
+      const refused = await site.run(['upgrade', 'rack.yaml', '--yes']);
+      expectExit(refused, 3, 'agent/only-control-plane');
+      expect(refused.events.some(({ type }) => type === 'step.started')).toBe(false);
+
+      const run = await site.run(['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays']);
+      expectExit(run, 0);
+      const order = run.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
+      expect(order.indexOf('backup-etcd')).toBeLessThan(order.indexOf('cordon/cp-1'));
+      expect(order).toEqual(expect.arrayContaining(['upgrade/cp-1', 'upgrade/node-1']));
+      expect((await site.journal()).map(({ record }) => record)).toContainEqual(
+        expect.objectContaining({ type: 'check.overridden', check: 'etcd-majority', machine: 'cp-1' }),
+      );
+    }));
+
+  it.concurrent('leaves a machine alone whose new system never came up, until rollback has mended what it boots', () =>
+    at(
+      96,
+      { controlPlanes: 1, workers: 1, talosVersion: 'v1.13.8' },
+      async (site) => {
+        const machine = site.rack.machine('node-1');
+        const boot = () => machine.disks.find(({ install }) => install !== undefined)!.install!.boot;
+        const command = ['upgrade', 'rack.yaml', '--machine', 'node-1', '--yes'];
+        const killed = await site.run(command, {
+          onEvent: (event, _interrupt, kill) => {
+            if (event.type === 'step.waiting' && event.step === 'upgrade/node-1') kill();
+          },
+        });
+        expect(killed.signal).toBe('SIGKILL');
+        while (boot().broken.size === 0) await site.clock.sleep(seconds(1));
+        // Somebody at the console picks the old system: Talos keeps the broken one as its default.
+        await machine.powerOff();
+        boot().picked = 'Talos-v1.13.8.efi';
+        machine.powerOn();
+        expectExit(await site.run(command), 7, 'agent/fell-back');
+        expect(boot().next).toBe('Talos-v1.13.9.efi');
+
+        const back = await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']);
+        expectExit(back, 0);
+        expect(back.events.at(-1)).toMatchObject({
+          outcome: expect.stringMatching(
+            /runs Talos v1\.13\.8.*next boot takes Talos-v1\.13\.8\.efi.*still wants v1\.13\.9/,
+          ) as string,
+        });
+        expect(boot().next).toBe('Talos-v1.13.8.efi');
+        expectExit(await site.run(command), 7, 'agent/fell-back');
+        expectExit(await site.run([...command, '--retry', 'upgrade/node-1']), 0);
+      },
+      ['node-1', { kind: 'upgrade-hangs', times: 1 }],
+    ));
+
+  it.concurrent('keeps a canary cordoned that was not seen healthy, and touches nobody when it has gone back meanwhile', () =>
+    at(97, { controlPlanes: 1, workers: 1, talosVersion: 'v1.13.8' }, async (site) => {
+      const command = ['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
+      const cordoned = async () => {
+        const kube = connectKube((await site.file('demo.kubeconfig')).text);
+        const nodes = await kube.list('v1', 'Node');
+        await kube.close();
+        return nodes.filter(isCordoned).map(({ metadata }) => metadata.name);
+      };
+      const written = () =>
+        ['cp-1', 'node-1'].map((name) => site.rack.statistics().machines.get(name)?.upgrades.length);
+      let isLeft = false;
+      const left = await site.run([...command, '--canary', 'node-1'], {
+        onEvent(event, interrupt) {
+          if (isLeft || event.type !== 'step.waiting' || event.step !== 'settle/node-1') return;
+          isLeft = true;
+          interrupt();
+        },
+      });
+      expectExit(left, 130);
+      expect(await cordoned()).toEqual(['node-1']);
+
+      // What Talos does by itself when its new system fails behind the start of its API.
+      const machine = site.rack.machine('node-1');
+      await machine.powerOff();
+      const { boot } = machine.disks.find(({ install }) => install !== undefined)!.install!;
+      boot.rollBack();
+      machine.powerOn();
+      expectExit(await site.run(command), 7, 'agent/fell-back');
+      expectExit(await site.run([...command, '--only', 'config']), 0);
+      expect([await cordoned(), written()]).toEqual([['node-1'], [0, 1]]);
+
+      expectExit(await site.run([...command, '--machine', 'node-1', '--retry', 'upgrade/node-1']), 0);
+      expect([await cordoned(), written()]).toEqual([[], [0, 2]]);
+      // The same once more, as behind Ctrl-C, does not lead forth again.
+      for (const _ of [1, 2]) {
+        expectExit(await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']), 0);
+        expect(boot.running).toBe('Talos-v1.13.8.efi');
+      }
+    }));
+});

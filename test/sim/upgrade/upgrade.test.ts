@@ -1,0 +1,185 @@
+import { describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { connectKube } from '../../../cluster/index.ts';
+import type { StampedEvent } from '../../../core/event.ts';
+import type { RackScenario } from '../../lab/scenario.ts';
+import { linstorAnswer } from '../../recorded/recorded-storage.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
+import { withFault } from '../site/visit-site.ts';
+
+let number = 45;
+
+/** An installed rack, whose rack file wants a newer Talos now. */
+async function at(
+  size: RackSize,
+  visit: (site: Site) => Promise<void>,
+  more: (scenario: RackScenario) => RackScenario = (same) => same,
+) {
+  const site = await startSite({
+    number: ++number,
+    speed: 20,
+    change: (scenario) => more(resizeScenario(scenario, size)),
+    changeFile: (text) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
+  });
+  try {
+    expectExit(await site.up(), 0);
+    await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+    await visit(site);
+  } finally {
+    await site.close();
+  }
+}
+
+const upgraded = ({ events }: SiteRun) =>
+  events.flatMap((event) =>
+    event.type === 'step.done' && event.step.startsWith('upgrade/') && !event.alreadyDone ? [event.machine] : [],
+  );
+const isDown = ({ type, ...event }: StampedEvent) =>
+  type === 'step.started' && 'step' in event && event.step.startsWith('upgrade/');
+
+describe('rackwright upgrade', () => {
+  it.concurrent('brings one machine after another to the Talos of the rack file, each back before the next goes', () =>
+    at({ controlPlanes: 3, workers: 1 }, async (site) => {
+      expectExit(await site.up(), 3, 'installer/settings-changed');
+      const against = (gate: string) => ['upgrade', 'rack.yaml', '--dry-run', '--override', `${gate}=a node is scrap`];
+      expectExit(await site.run(against('etcd-majority')), 4, 'core/gate-not-overridden');
+      const shown = await site.run(against('neighbours'));
+      expectExit(shown, 2);
+      const plan = shown.events.find((event) => event.type === 'plan.proposed')?.plan;
+      expect(plan?.machines[0]?.changes).toEqual([
+        { document: 'system', path: 'Talos', before: 'v1.13.8', after: 'v1.13.9' },
+      ]);
+
+      const run = await site.run(['upgrade', 'rack.yaml', '--yes']);
+      expectExit(run, 0);
+      expect(upgraded(run).toSorted()).toEqual(['cp-1', 'cp-2', 'cp-3', 'node-1']);
+      expect(upgraded(run).at(-1)).toBe('node-1');
+      // Between two machines that go down, the first is settled and open for pods again.
+      const steps = run.events.flatMap((event) => {
+        if (isDown(event)) return ['down'];
+        return event.type === 'step.done' && event.step.startsWith('uncordon/') ? ['back'] : [];
+      });
+      expect(steps).toEqual(['down', 'back', 'down', 'back', 'down', 'back', 'down', 'back']);
+
+      const checked = await site.run(['check', 'upgrade', 'rack.yaml', '-o', 'json'], { isPlain: true });
+      const { items } = JSON.parse(checked.out) as { items: { gate: string; status: string; machines: string[] }[] };
+      expect([checked.exitCode, items.filter(({ status }) => status !== 'pass')]).toEqual([0, []]);
+      expect(items.find(({ gate }) => gate === 'etcd-majority')?.machines).toEqual(['cp-1', 'cp-2', 'cp-3']);
+
+      // What the machines say now, and not what the run remembers.
+      expectExit(await site.run(['upgrade', 'rack.yaml', '--dry-run']), 0);
+      expectExit(await site.up(), 0);
+    }));
+
+  it.concurrent('stops at a machine that comes back with the old system, and upgrades it no second time by itself', () =>
+    at(
+      { controlPlanes: 3, workers: 0 },
+      async (site) => {
+        const run = await site.run(['upgrade', 'rack.yaml', '--yes']);
+        expectExit(run, 7, 'agent/fell-back');
+        const boots = () => [...site.rack.statistics().machines.values()].map(({ talosBoots }) => talosBoots);
+        const before = boots();
+        expectExit(await site.run(['upgrade', 'rack.yaml', '--yes']), 7, 'agent/fell-back');
+        expect(boots()).toEqual(before);
+      },
+      (scenario) =>
+        ['cp-1', 'cp-2', 'cp-3'].reduce(
+          (one, name) => withFault(name, { kind: 'upgrade-panics', times: 1 })(one),
+          scenario,
+        ),
+    ));
+
+  it.concurrent('goes on after a SIGKILL wherever it was: each machine boots its new system once, and no cordon is left', () =>
+    at({ controlPlanes: 3, workers: 1 }, async (site) => {
+      const boots = () => [...site.rack.statistics().machines.values()].reduce((sum, one) => sum + one.talosBoots, 0);
+      const before = boots();
+      for (const killAfter of [3, 5, 4, 7, 6, 9]) {
+        const run = await site.run(['upgrade', 'rack.yaml', '--yes'], { killAfter });
+        if (run.signal !== 'SIGKILL') expectExit(run, 0);
+      }
+      expectExit(await site.run(['upgrade', 'rack.yaml', '--yes']), 0);
+      expect(boots() - before).toBe(4);
+      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+      const nodes = await kube.list('v1', 'Node');
+      await kube.close();
+      expect(
+        nodes.map(({ spec }) => (spec as { unschedulable?: boolean } | undefined)?.unschedulable ?? false),
+      ).toEqual(nodes.map(() => false));
+    }));
+
+  it.concurrent('waits for a disruption budget, and leaves the machine open for pods when it is told to stop', () =>
+    at({ controlPlanes: 1, workers: 1 }, async (site) => {
+      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+      const [name, namespace] = ['orders', 'default'];
+      const labels = { app: name };
+      await kube.apply({
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name, namespace, labels },
+        spec: { nodeName: 'node-1' },
+      });
+      await kube.apply({
+        ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name, namespace } },
+        spec: { minAvailable: 1, selector: { matchLabels: labels } },
+      });
+      const run = await site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
+        onEvent: (event, interrupt) => {
+          if (event.type === 'step.waiting' && /disruption budget/.test(event.reason)) interrupt();
+        },
+      });
+      expectExit(run, 130);
+      const node = await kube.get('v1', 'Node', 'node-1');
+      await kube.close();
+      expect((node?.['spec'] as { unschedulable?: boolean } | undefined)?.unschedulable).toBeUndefined();
+      expect(upgraded(run)).toEqual([]);
+    }));
+
+  it.concurrent('leaves a machine up while LINSTOR shows that the copies of its volume are cut off from each other, and is not done before all volumes are whole', () =>
+    at({ controlPlanes: 1, workers: 1 }, async (site) => {
+      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+      const metadata = { name: 'linstor-controller', namespace: 'default' };
+      const says = (path: string) => JSON.stringify(linstorAnswer(path)).replaceAll('"n1"', '"node-1"');
+      await site.changeFile((text) => {
+        const file = parse(text) as { machines: object[] };
+        return stringify({
+          ...file,
+          machines: file.machines.map((one) => ({ ...one, storage: [{ serial: 'DATA' }] })),
+        });
+      });
+      const elsewhere = { name: 'vol2', node_name: 'n2', layer_object: { type: 'DRBD' } };
+      const linstorShows = (resources: string, ...more: object[]) =>
+        kube.apply({
+          ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata },
+          data: {
+            'v1.nodes': says('nodes-online'),
+            'v1.view.storage-pools': says('view-storage-pools'),
+            'v1.view.resources': JSON.stringify([...(JSON.parse(says(resources)) as object[]), ...more]),
+          },
+        });
+      await kube.apply({ apiVersion: 'v1', kind: 'Service', metadata, spec: { ports: [{ port: 3370 }] } });
+      await linstorShows('view-resources-disconnected');
+      let wasHeld = false;
+      const upgrade = () =>
+        site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
+          onEvent: (event, interrupt) => {
+            if (event.type !== 'step.waiting') return;
+            if (event.reason.startsWith('vol2: ')) interrupt();
+            if (!event.reason.startsWith('volume vol1: ')) return;
+            wasHeld = true;
+            void linstorShows('view-resources-2-plus-tiebreaker', elsewhere);
+          },
+        });
+      const run = await upgrade();
+      expectExit(run, 130);
+      expect([wasHeld, upgraded(run)]).toEqual([true, ['node-1']]);
+      expectExit(await upgrade(), 130);
+      await linstorShows('view-resources-2-plus-tiebreaker');
+      await kube.close();
+      expectExit(await upgrade(), 0);
+      const back = await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']);
+      expectExit(back, 0);
+      expect(back.events).toContainEqual(expect.objectContaining({ type: 'step.done', step: 'volumes-whole/node-1' }));
+    }));
+});

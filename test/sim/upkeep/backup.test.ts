@@ -1,0 +1,29 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 3, workers: 0 };
+
+it('a backup of etcd is taken while all is well, and also from the one that is left without a quorum', () =>
+  visitSite(
+    172,
+    { change: (scenario) => resizeScenario(scenario, size), changeFile: (text) => resizeRackFile(text, size) },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      const backUp = () => site.run(['backup', 'etcd', '--to', 'backups', '--keep', '1'], { isPlain: true });
+      const well = await backUp();
+      expect([well.exitCode, well.err]).toEqual([
+        0,
+        expect.stringMatching(/members cp-1, cp-2, cp-3; taken from cp-\d\n$/),
+      ]);
+
+      for (const name of ['cp-1', 'cp-3']) await site.rack.machine(name).powerOff();
+      const alone = await backUp();
+      expect([alone.exitCode, alone.err]).toEqual([0, expect.stringMatching(/taken from cp-2, .* may be missing/)]);
+      expect(await readdir(join(site.folder, 'backups'))).toHaveLength(2);
+      expect(await site.run(['backup', 'list', '--from', 'backups'], { isPlain: true })).toMatchObject({ exitCode: 0 });
+    },
+  ));

@@ -1,0 +1,112 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { RackScenario } from '../../lab/scenario.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { bmcLogin, type Site, type SiteRun, startSite } from '../site/start-site.ts';
+import { withFault } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 3, workers: 1 };
+
+const faultsOf = ({ events }: SiteRun) =>
+  events.flatMap((event) =>
+    (event.type === 'step.failed' || event.type === 'run.finished') && event.fault !== undefined
+      ? [`${event.fault.code}: ${event.fault.title}`]
+      : [],
+  );
+
+async function at(
+  number: number,
+  visit: (site: Site) => Promise<void>,
+  more = (same: RackScenario) => same,
+): Promise<void> {
+  const site = await startSite({
+    ...{ number, speed: 60, withBmc: true },
+    change: (scenario) => more(resizeScenario(scenario, size)),
+    // Nobody calls its network trusted: who gets keys has to be known.
+    changeFile: (text) => resizeRackFile(text, size).replace(/^ *trustedBecause: .*\n/m, ''),
+  });
+  try {
+    await writeFile(join(site.folder, 'password'), `${bmcLogin.password}\n`);
+    const login = ['power', 'login', 'rack.yaml', '--user', bmcLogin.user, '--password-file', 'password'];
+    expect(await site.run(login, { isPlain: true })).toMatchObject({ exitCode: 0, err: '' });
+    await visit(site);
+  } finally {
+    await site.close();
+  }
+}
+
+const powerOf = async (site: Site) => {
+  const { out, err } = await site.run(['power', 'status', 'rack.yaml', '-o', 'json'], { isPlain: true });
+  expect(err).toBe('');
+  const { items } = JSON.parse(out) as { items: { name: string; power: string }[] };
+  return Object.fromEntries(items.map(({ name, power }) => [name, power]));
+};
+
+const stepsOf = (run: SiteRun, type: 'plan.proposed' | 'step.started') =>
+  run.events.flatMap((event) => {
+    if (event.type !== type) return [];
+    return event.type === 'plan.proposed' ? event.plan.steps.map(({ id }) => id) : [event.step];
+  });
+
+describe('a rack whose machines have management controllers', () => {
+  it('is switched on by up and known by its consoles, loses nobody that it needs, and is fenced from a machine that has died with its power on', () =>
+    at(81, async (site) => {
+      expect(await powerOf(site)).toEqual({ 'cp-1': 'off', 'cp-2': 'off', 'cp-3': 'off', 'node-1': 'off' });
+      const tried = await site.up(['--dry-run']);
+      expect([tried.exitCode, faultsOf(tried), stepsOf(tried, 'step.started')]).toEqual([2, [], []]);
+
+      const up = await site.up();
+      expect([up.exitCode, faultsOf(up)]).toEqual([0, []]);
+      const switched = ['cp-1', 'cp-2', 'cp-3', 'node-1'].map((name) => `switch-on/${name}`);
+      expect(stepsOf(up, 'plan.proposed').slice(0, 4)).toEqual(switched);
+      const shown = up.events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.machines : []));
+      const console = { kind: 'proven', because: 'its serial console shows this certificate' };
+      expect(shown.slice(-4).map(({ known }) => known)).toEqual([console, console, console, console]);
+      const { machines } = site.rack.statistics();
+      for (const name of ['cp-1', 'node-1'])
+        expect(machines.get(name)).toMatchObject({ powerOns: 1, networkOverrides: 1, networkBoots: 1 });
+
+      const cycled = await site.run(['power', 'cycle', 'node-1', 'rack.yaml', '--yes']);
+      expect([cycled.exitCode, faultsOf(cycled)]).toEqual([0, []]);
+      expect(site.rack.statistics().machines.get('node-1')).toMatchObject({ powerOns: 2, networkOverrides: 1 });
+
+      await site.rack.machine('cp-2').hang();
+      // Nobody types a name: its own switch says that it is off.
+      const fenced = await site.run(['reset', 'cp-2', 'rack.yaml', '--dead', '--yes']);
+      expect([fenced.exitCode, faultsOf(fenced)]).toEqual([0, []]);
+      expect(site.rack.machine('cp-2').isOn).toBe(false);
+      expect(
+        site.rack
+          .statistics()
+          .etcdMembers.map(({ hostname }) => hostname)
+          .toSorted(),
+      ).toEqual(['cp-1', 'cp-3']);
+
+      const refused = await site.run(['power', 'off', 'cp-3', 'rack.yaml', '--yes']);
+      expect([refused.exitCode, faultsOf(refused)[0]]).toEqual([3, expect.stringMatching(/^agent\/etcd-would-stop/)]);
+      expect(site.rack.machine('cp-3').isOn).toBe(true);
+    }));
+
+  it('gets a machine back whose new kernel hangs, with nobody at its console', () =>
+    at(
+      82,
+      async (site) => {
+        await site.changeFile((text) => text.replace('v1.13.9', 'v1.13.8'));
+        expectExit(await site.up(), 0);
+        await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+        expectExit(await site.run(['upgrade', 'rack.yaml', '--machine', 'node-1', '--yes']), 7, 'agent/not-back');
+        const rollback = ['rollback', 'node-1', 'rack.yaml', '--boot-menu', '--yes'];
+        const { boot } = site.rack.machine('node-1').disks.find(({ install }) => install !== undefined)!.install!;
+        // The same once more must not lead forth to the broken one.
+        for (const isFirst of [true, false]) {
+          const run = await site.run(rollback);
+          expectExit(run, 0);
+          expect(stepsOf(run, 'step.started').includes('boot-menu/node-1')).toBe(isFirst);
+          expect([boot.running, boot.next]).toEqual(['Talos-v1.13.8.efi', 'Talos-v1.13.8.efi']);
+        }
+      },
+      withFault('node-1', { kind: 'upgrade-hangs', times: 1 }),
+    ));
+});

@@ -1,0 +1,57 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { bmcLogin, type SiteRun } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 3, workers: 2 };
+const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', 'node-2'];
+const doneOf = ({ events }: SiteRun, kind: string) =>
+  events.flatMap((event) =>
+    event.type === 'step.done' && event.step.startsWith(`${kind}/`) ? [event.step.slice(kind.length + 1)] : [],
+  );
+
+it('a whole rack is backed up, goes off with its control planes last, and comes back with them first; two of them that lose their power are switched on, not given up', () =>
+  visitSite(
+    229,
+    {
+      ...{ speed: 60, withBmc: true },
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
+    async (site) => {
+      await writeFile(join(site.folder, 'password'), bmcLogin.password);
+      const login = ['power', 'login', 'rack.yaml', '--user', bmcLogin.user, '--password-file', 'password'];
+      expect(await site.run(login, { isPlain: true })).toMatchObject({ exitCode: 0, err: '' });
+      expectExit(await site.up(), 0);
+
+      const off = await site.run(['rack', 'off', '--yes']);
+      expectExit(off, 0);
+      expect(off.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: 'is a backup of etcd' }));
+      const order = doneOf(off, 'switch-off').map((name) => name.replace(/-\d/, ''));
+      expect(order).toEqual(['node', 'node', 'cp', 'cp', 'cp']);
+      expect(names.filter((name) => site.rack.machine(name).isOn)).toEqual([]);
+
+      const on = await site.run(['rack', 'on']);
+      expectExit(on, 0);
+      expect(doneOf(on, 'switch-on').map((name) => name.replace(/-\d/, ''))).toEqual([
+        'cp',
+        'cp',
+        'cp',
+        'node',
+        'node',
+      ]);
+      expect(doneOf(on, 'uncordon').toSorted()).toEqual(names);
+      expect(site.rack.statistics().machines.get('node-1')).toMatchObject({ networkBoots: 1 });
+
+      const memberIds = () => site.rack.statistics().etcdMembers.map(({ memberId }) => memberId);
+      const before = memberIds();
+      for (const name of ['cp-2', 'cp-3']) await site.rack.machine(name).powerOff();
+      const back = await site.run(['recover', '--yes']);
+      expectExit(back, 0);
+      expect([doneOf(back, 'votes-again').toSorted(), memberIds()]).toEqual([['cp-2', 'cp-3'], before]);
+      expect(names.filter((name) => site.rack.machine(name).isOn)).toEqual(names);
+    },
+  ));

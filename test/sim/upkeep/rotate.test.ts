@@ -1,0 +1,88 @@
+import { rm } from 'node:fs/promises';
+import { describe, expect, it } from 'vitest';
+import { connectKube } from '../../../cluster/index.ts';
+import { connectTalos } from '../../../talos/index.ts';
+import { parseTalosconfig } from '../../../talos/keys/client-files/parse-talosconfig.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import type { Site } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const at = (number: number, size: RackSize, visit: (site: Site) => Promise<void>) =>
+  visitSite(
+    number,
+    {
+      speed: 40,
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      await visit(site);
+      // What machines run is what the rack file and the new keys come to.
+      expectExit(await site.run(['diff', 'rack.yaml'], { isPlain: true }), 0);
+      expectExit(await site.up(), 0);
+      expect(JSON.stringify(await site.journal())).not.toMatch(/PRIVATE KEY|LS0tLS1CRUdJTi/);
+    },
+  );
+
+describe('rackwright secrets rotate', () => {
+  it.concurrent('talos: killed behind every record, its talosconfig opens all machines each time, and the old one none at the end', () =>
+    at(246, { controlPlanes: 1, workers: 1 }, async (site) => {
+      const contexts = async () => parseTalosconfig((await site.file('demo.talosconfig')).text).contexts;
+      const keysNow = async () => (await contexts())[0]!.keys!;
+      const old = await keysNow();
+      const opens = (keys: typeof old) =>
+        Promise.all(
+          ['127.246.0.11', '127.246.0.21'].map((address) => {
+            const client = connectTalos({ address, keys });
+            return client
+              .version()
+              .then(Boolean, () => false)
+              .finally(() => client.close());
+          }),
+        );
+      const command = ['secrets', 'rotate', 'talos', 'rack.yaml'];
+      expectExit(await site.run([...command, '--dry-run']), 2);
+      const confirmed = async () =>
+        (await site.journal()).flatMap(({ record }) => (record.type === 'step.confirmed' ? [record.step] : []));
+      while (!(await confirmed()).includes('forget-ca')) {
+        expectExit(await site.run([...command, '--yes'], { killAfter: 1, countsNews: true }), 'SIGKILL');
+        expect(await opens(await keysNow())).toEqual([true, true]);
+      }
+      const { ca } = await keysNow();
+      expect(await opens({ ...old, ca })).toEqual([false, false]);
+      expect([ca.includes(old.ca.trim()), (await contexts()).length]).toEqual([false, 1]);
+    }));
+
+  it.concurrent('kubernetes: stops for pods that know the old authority alone, lets no whole config out meanwhile, and goes on', () =>
+    at(247, { controlPlanes: 3, workers: 1, talosVersion: 'v1.14.8' }, async (site) => {
+      const old = (await site.file('demo.kubeconfig')).text;
+      const before = connectKube(old);
+      const metadata = { name: 'operator', namespace: 'default' };
+      await before.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: 'node-1' } });
+      await before.close();
+      const command = ['secrets', 'rotate', 'kubernetes', 'rack.yaml', '--yes'];
+      expectExit(await site.run(command), 3, 'agent/pods-know-old-ca');
+      for (const other of ['up', 'node add', 'upgrade', 'secrets rotate talos'])
+        expectExit(await site.run([...other.split(' '), 'rack.yaml', '--yes']), 3, 'rack/rotation-unfinished');
+      expect((await site.run(['status', 'rack.yaml'], { isPlain: true })).out).toContain('secrets rotate kubernetes');
+      // In place of one that knows the old authority, of one that knows both, and of one that was lost.
+      for (const isLost of [false, false, true]) {
+        if (isLost) await rm(`${site.folder}/demo.kubeconfig`);
+        expectExit(await site.run(['kubeconfig', 'rack.yaml'], { isPlain: true }), 0);
+      }
+
+      expectExit(await site.run([...command, '--override', 'old-pods=it does not speak to Kubernetes']), 0);
+      const nodes = (kubeconfig: string) => {
+        const client = connectKube(kubeconfig);
+        return client.list('v1', 'Node').finally(() => void client.close());
+      };
+      const now = (await site.file('demo.kubeconfig')).text;
+      expect(await nodes(now)).toHaveLength(4);
+      const authority = /certificate-authority-data: .*/;
+      await expect(nodes(old.replace(authority, authority.exec(now)![0]))).rejects.toMatchObject({
+        code: 'kube/forbidden',
+      });
+    }));
+});

@@ -1,0 +1,151 @@
+import { expect, it, vi } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { connectKube, readStorage } from '../../../cluster/index.ts';
+import { SimDisk } from '../../lab/disk/sim-disk.ts';
+import { startLinstor } from '../../lab/linstor/start-linstor.ts';
+import { expectExit } from '../site/expect-exit.ts';
+import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { visitSite } from '../site/visit-site.ts';
+
+const size = { controlPlanes: 1, workers: 2 };
+const storage: Readonly<Record<string, readonly object[]>> = {
+  'node-1': [{ serial: 'S64GNE0T700211' }, { wwid: 'naa.5000c500a1b2c3d4' }],
+  // An old volume group is on it.
+  'node-2': [{ serial: 'S64GNE0T700221' }],
+};
+
+function withStorage(text: string, disks = storage): string {
+  const file = parse(text) as { machines: { name: string }[] };
+  const machines = file.machines.map((one) => ({ ...one, ...(one.name in disks && { storage: disks[one.name] }) }));
+  return stringify({ ...file, machines, nodeAgent: 'registry.lab/rackwright/node-agent:0.1.0' });
+}
+
+it.concurrent('storage makes a pool of exactly the disks for data, once wherever it is killed, and wipes an old one only for its name', () =>
+  visitSite(
+    237,
+    {
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => withStorage(resizeRackFile(text, size)),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      const apply = ['storage', 'apply', 'rack.yaml'];
+      expectExit(await site.run([...apply, '--yes']), 4, 'agent/no-linstor');
+      await startLinstor((await site.file('demo.kubeconfig')).text);
+
+      const shown = await site.run([...apply, '--dry-run']);
+      expectExit(shown, 2);
+      const plan = shown.events.find((event) => event.type === 'plan.proposed')?.plan;
+      expect(plan?.machines).toMatchObject([
+        { name: 'node-1', pool: [{ path: '/dev/nvme1n1', serial: 'S64GNE0T700211' }, { path: '/dev/sda' }] },
+        { name: 'node-2', blockedBy: ['data-disks-free'] },
+      ]);
+      expect(plan?.checks?.[0]?.says).toContain('/dev/nvme1n1 (serial S64GNE0T700221) holds lvm2-pv');
+
+      const onOne = [...apply, '--yes', '--machine', 'node-1'];
+      // Behind its look at the disks, behind "started" and before LINSTOR is asked, and with the pool there.
+      for (const killAfter of [2, 2, 3]) expectExit(await site.run(onOne, { killAfter }), 'SIGKILL');
+      const started = (await site.journal()).filter(
+        ({ record: { type, step } }) => `${type} ${step}` === 'step.started pool/node-1',
+      );
+      expect(started).toHaveLength(2);
+      expectExit(await site.run(onOne), 0);
+      expect((await site.run(onOne)).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
+      expectExit(await site.run([...apply, '--yes']), 3, 'agent/disks-not-free');
+
+      const wipe = ['storage', 'wipe', 'rack.yaml', '--yes'];
+      const refused = await site.run(wipe);
+      expectExit(refused, 3, 'installer/not-approved');
+      const [lost, ...others] = refused.events.find((event) => event.type === 'plan.proposed')?.plan.machines ?? [];
+      expect([lost?.name, others]).toEqual(['node-2', []]);
+      expect(lost?.pool?.[0]?.signatures).toContain('volume group old with data');
+      // Behind "started", and before the node agent is asked.
+      expectExit(await site.run([...wipe, '--confirm', 'node-2'], { killAfter: 2 }), 'SIGKILL');
+      expectExit(await site.run([...wipe, '--confirm', 'node-2']), 0);
+      // With two pools there can be a volume, which is written and read before this is called done.
+      const last = await site.run([...apply, '--yes']);
+      expectExit(last, 0);
+      const steps = last.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
+      expect(steps.slice(-4)).toEqual(['pool/node-2', 'volume/written', 'volume/read', 'volume/removed']);
+      expect((await site.run([...apply, '--yes'])).events.at(-1)).toMatchObject({ outcome: 'No changes' });
+
+      const { disks: inside } = site.rack.machine('node-2');
+      const dying = inside.find(({ hardware }) => hardware.serial === 'S64GNE0T700221');
+      if (dying === undefined) throw new Error('node-2 has lost its disk');
+      const other = { name: 'nvme2n1', path: '/dev/nvme2n1', serial: 'S64GNE0T700229', wwid: 'eui.29' };
+      inside.push(new SimDisk({ ...dying.hardware, ...other, signatures: [] }));
+      const disks = await site.run(['storage', 'disks', 'rack.yaml', '-o', 'json'], { isPlain: true });
+      const { items } = JSON.parse(disks.out) as { items: readonly object[] };
+      expect(items).toContainEqual(
+        expect.objectContaining({ machine: 'node-1', what: '/dev/sda', serial: 'A1B2C3D4' }),
+      );
+      expectExit(disks, 0);
+
+      await site.changeFile((text) => text.replace('S64GNE0T700221', other.serial));
+      const replaced = await site.run([...apply, '--yes']);
+      expectExit(replaced, 0);
+      expect([dying.group, inside.at(-1)?.group]).toEqual([undefined, 'linstor_data']);
+    },
+  ));
+
+const three = { controlPlanes: 1, workers: 3 };
+const oneEach = Object.fromEntries([1, 2, 3].map((at) => [`node-${at}`, [{ serial: `S64GNE0T7002${at}1` }]]));
+
+it.concurrent('node remove moves copies off first and once, refuses where they have nowhere to go, and gives up none that may be the last', ({
+  onTestFinished,
+}) =>
+  visitSite(
+    248,
+    {
+      speed: 40,
+      change: (scenario) => resizeScenario(scenario, three),
+      changeFile: (text) => withStorage(resizeRackFile(text, three), oneEach),
+    },
+    async (site) => {
+      expectExit(await site.up(), 0);
+      await startLinstor((await site.file('demo.kubeconfig')).text);
+      expectExit(await site.run(['storage', 'wipe', 'rack.yaml', '--yes', '--confirm', 'node-2']), 0);
+      expectExit(await site.run(['storage', 'apply', 'rack.yaml', '--yes']), 0);
+      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+      onTestFinished(() => kube.close());
+      await kube.apply({
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: 'orders', namespace: 'default' },
+        spec: { storageClassName: 'replicated' },
+      });
+      const holders = async () =>
+        (await readStorage(kube))?.replicas.map(({ resource, node }) => `${resource} ${node}`);
+      await vi.waitFor(async () => expect(await holders()).toEqual(['orders node-1', 'orders node-2']), {
+        timeout: 60_000,
+      });
+
+      const reset = ['reset', 'node-1', 'rack.yaml', '--yes', '--confirm', 'node-1'];
+      expectExit(await site.run(reset), 3, 'agent/volumes-offline');
+
+      const giveUp = ['storage', 'repair', 'rack.yaml', '--yes', '--give-up', 'node-3/data'];
+      expectExit(await site.run(giveUp), 3, 'installer/not-approved');
+      expect((await site.run(['storage', 'repair', 'rack.yaml'])).events.at(-1)).toMatchObject({
+        outcome: 'No changes',
+      });
+
+      const remove = (name: string) => ['node', 'remove', name, 'rack.yaml', '--yes', '--confirm', name];
+      const killed = await site.run(remove('node-1'), {
+        onEvent(event, _interrupt, kill) {
+          if (event.type === 'step.waiting' && event.reason.includes('SyncTarget')) kill();
+        },
+      });
+      expectExit(killed, 'SIGKILL');
+      expectExit(await site.run(remove('node-1')), 0);
+      expect((await readStorage(kube))?.nodes.map(({ name }) => name)).not.toContain('node-1');
+
+      const refused = await site.run(remove('node-2'));
+      expectExit(refused, 3, 'agent/copies-left');
+      expect(refused.events.some(({ type }) => type === 'step.started')).toBe(false);
+      await site.rack.machine('node-2').powerOff();
+      expectExit(await site.run(['recover', '--case', 'worker-dead', '--yes', '--confirm', 'node-2']), 0);
+      expectExit(await site.run(['recover', '--case', 'worker-away', '--yes']), 3, 'agent/storage-not-mended');
+      expectExit(await site.run(remove('node-2')), 3, 'agent/copies-needed');
+      expect(await holders()).toEqual(['orders node-2', 'orders node-3']);
+    },
+  ));
