@@ -1,3 +1,4 @@
+import { zoneOf } from '../../core/rack-spec/keys/machine-entry.ts';
 import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { usualPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
@@ -64,7 +65,6 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
   const kinds = new Map(
     [...machines, ...Object.values(classes)].flatMap(poolsOf).map(({ name, kind }) => [name, kind]),
   );
-  const zoneOf = ({ failureDomain }: Kind) => failureDomain?.rack ?? failureDomain?.pdu;
   const zonesWith = (name: string) => {
     const all = new Set([...machines, ...Object.values(classes)].map(zoneOf));
     const used = [...all].filter((zone) => count((kind) => zoneOf(kind) === zone && withPool(name)(kind)) > 0);

@@ -4,8 +4,8 @@ import { type Waves, wavesOf } from './upgrade-pace.ts';
 
 const named = (name: string) => ({ name, role: name.startsWith('cp') ? 'controlplane' : 'worker' }) as MachineSpec;
 const machines = ['cp-1', 'cp-2', 'w-1', 'w-2', 'w-3', 'w-4', 'w-5'].map(named);
-const waves = (more: Partial<Waves>) =>
-  wavesOf(machines, {
+const waves = (more: Partial<Waves>, all = machines) =>
+  wavesOf(all, {
     ...{ canary: undefined, workers: { count: 1 }, allWorkers: 5, begun: [], isAlone: () => false },
     ...more,
   }).map((wave) => wave.map(({ name }) => name).join('+'));
@@ -19,6 +19,11 @@ describe('wavesOf', () => {
     expect(waves({ workers: { count: 2 } })).toEqual(['cp-1', 'cp-2', 'w-1+w-2', 'w-3+w-4', 'w-5']);
     expect(waves({ workers: { percent: 60 } })).toEqual(['cp-1', 'cp-2', 'w-1+w-2+w-3', 'w-4+w-5']);
     expect(waves({ workers: { percent: 1 } })).toHaveLength(7);
+  });
+
+  it('takes no workers of two failure domains together', () => {
+    const placed = machines.map((one, at) => ({ ...one, failureDomain: { rack: `r-${at % 2}` } }));
+    expect(waves({ workers: { count: 2 } }, placed)).toEqual(['cp-1', 'cp-2', 'w-1+w-3', 'w-5', 'w-2+w-4']);
   });
 
   it('takes the canary first, and by itself', () => {

@@ -1,3 +1,4 @@
+import { zoneOf } from '../../../core/rack-spec/keys/machine-entry.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import type { TimeWindow } from '../../../core/values/time-window.ts';
@@ -44,8 +45,10 @@ function inWaves(
   const others = machines.filter(({ name }) => name !== canary);
   const isSingle = ({ role, name }: MachineSpec) => role === 'controlplane' || isAlone(name);
   const together = others.filter((entry) => !isSingle(entry));
-  const chunks = Array.from({ length: Math.ceil(together.length / limit) }, (_, at) =>
-    together.slice(at * limit, (at + 1) * limit),
+  // Replicas are spread over failure domains so that they outlive one of them, and not two.
+  const domains = limit === 1 ? [together] : [...Map.groupBy(together, zoneOf).values()];
+  const chunks = domains.flatMap((all) =>
+    Array.from({ length: Math.ceil(all.length / limit) }, (_, at) => all.slice(at * limit, (at + 1) * limit)),
   );
   const alone = (role: MachineSpec['role']) =>
     others.filter((entry) => isSingle(entry) && entry.role === role).map((entry) => [entry]);

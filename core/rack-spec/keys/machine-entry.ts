@@ -99,3 +99,10 @@ export type Role = z.output<typeof role>;
 export type ClassSpec = z.output<typeof machineClass>;
 export type MachineEntry = z.output<typeof machineEntry>;
 export type FailureDomain = z.output<typeof failureDomain>;
+
+/** The failure domain that replicas are spread over: the rack, or else the power feed. */
+export const zoneOf = ({
+  failureDomain: domain,
+}: {
+  readonly failureDomain?: FailureDomain | undefined;
+}): string | undefined => domain?.rack ?? domain?.pdu;
