@@ -73,7 +73,13 @@ describe('the way of a machine', () => {
   it.each([
     { what: 'boots a control plane when etcd is still well', isHealthy: true, calls: ['write', 'reboot'] },
     { what: 'boots no control plane when another member has failed', isHealthy: false, calls: ['write'] },
-  ])('$what behind its installer', async ({ isHealthy, calls }) => {
+    {
+      what: 'boots no machine when LINSTOR has lost sight of copies',
+      isHealthy: true,
+      isBlind: true,
+      calls: ['write'],
+    },
+  ])('$what behind its installer', async ({ isHealthy, isBlind = false, calls }) => {
     const called: string[] = [];
     const client = {
       lifecycleUpgrade: async () => void called.push('write'),
@@ -84,12 +90,22 @@ describe('the way of a machine', () => {
       hostname,
       isHealthy: hostname !== 'cp-3' || isHealthy,
     }));
+    const kube = {
+      list: async () => (isBlind ? [{ metadata: { name: 'linstor-controller' } }] : []),
+      askService: async () => [],
+    };
     const { step } = wayFor(() => ({}), {
-      cluster: { talos: (_entry: unknown, use: (one: unknown) => unknown) => use(client) },
+      cluster: {
+        talos: (_entry: unknown, use: (one: unknown) => unknown) => use(client),
+        kube: (use: (one: unknown) => unknown) => use(kube),
+      },
       askEtcd: async () => ({ members, problems: [] }),
     });
-    const applied = step('upgrade').apply?.({ observation: { version: 'v1.13.8' }, isWritten: false }, signal);
-    if (isHealthy) await applied;
+    const applied = step('upgrade').apply?.(
+      { observation: { version: 'v1.13.8', disks: [] }, isWritten: false },
+      signal,
+    );
+    if (calls.includes('reboot')) await applied;
     else await expect(applied).rejects.toMatchObject({ code: 'agent/boot-held', kind: 'environment' });
     expect(called).toEqual(calls);
   });

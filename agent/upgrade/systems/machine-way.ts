@@ -32,7 +32,7 @@ export function wayOf(
     ...apiSurvivesGates(entry, site),
     failedUpgradeGate(name, { ...site, kube }),
   ];
-  const lastGates = gates.filter(({ id }) => id === 'etcd-majority');
+  const lastGates = gates.filter(({ id }) => id === 'drbd' || id === 'etcd-majority');
   // A machine that runs the new system already is not emptied once more by a run that goes on.
   const unlessThere = (step: Step): Step => ({
     ...step,
