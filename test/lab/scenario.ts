@@ -100,6 +100,8 @@ export type MachineFault =
   | { readonly kind: 'back-in-maintenance'; readonly times: number }
   /** So many installers of an upgrade end with an exit code other than 0. */
   | { readonly kind: 'upgrade-fails'; readonly times: number }
+  /** The installer does all its work, and its caller hears nothing of the end: a stream that is half open. */
+  | { readonly kind: 'upgrade-unheard'; readonly times: number }
   /** So many upgraded systems fail early in their boot, and Talos itself goes back to the one before. */
   | { readonly kind: 'upgrade-panics'; readonly times: number }
   /**

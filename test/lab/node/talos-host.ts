@@ -34,6 +34,7 @@ export const limitedFaults = [
   'installer-fails',
   'back-in-maintenance',
   'upgrade-fails',
+  'upgrade-unheard',
   'upgrade-panics',
   'upgrade-hangs',
   'shutdown-hangs',

@@ -95,7 +95,7 @@ export async function startSite(options: {
    * - 230 to 236: recover
    * - 237 and 248: storage-apply
    * - 238 to 241: kill-upgrade
-   * - 242 to 244: upgrade-schedules
+   * - 242 to 244 and 249: upgrade-schedules
    * - 245: upgrade-path
    * - 246 and 247: rotate
    */

@@ -32,9 +32,8 @@ interface Schedule {
 }
 
 const machine = fc.constantFrom(...names);
-const once = (kind: 'upgrade-panics' | 'upgrade-hangs' | 'upgrade-fails' | 'shutdown-hangs') =>
-  fc.constant({ kind, times: 1 } as const);
-const fault = fc.oneof(once('upgrade-panics'), once('upgrade-hangs'), once('upgrade-fails'), once('shutdown-hangs'));
+const kinds = ['upgrade-panics', 'upgrade-hangs', 'upgrade-fails', 'upgrade-unheard', 'shutdown-hangs'] as const;
+const fault = fc.constantFrom(...kinds).map((kind) => ({ kind, times: 1 }));
 const maybe = <T>(some: fc.Arbitrary<T>) => fc.option(some, { nil: undefined });
 const schedules: fc.Arbitrary<Schedule> = fc.record({
   faults: fc.uniqueArray(fc.record({ machine, fault }), { maxLength: 2, selector: (one) => one.machine }),
@@ -64,6 +63,7 @@ const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
     what: 'a machine never comes back, our clock leaps by a year, and the command is killed',
     ...{ faults: only('cp-3', 'upgrade-hangs'), leap: { after: 5, hours: 8760 }, kills: [9] },
   },
+  { what: 'the stream of an installer is half open', faults: only('cp-1', 'upgrade-unheard') },
 ];
 
 /** Nobody waits longer for something to happen; whoever ends the run switches machines off and on that do not come back. */
@@ -119,7 +119,7 @@ async function live(schedule: Schedule): Promise<Readonly<Record<string, number>
     changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   };
   const written: Record<string, number> = {};
-  await visitSite(242 + (life++ % 3), wish, async (site) => {
+  await visitSite([242, 243, 244, 249][life++ % 4]!, wish, async (site) => {
     expectExit(await site.up(), 0);
     await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
     if (stuckOn !== undefined) await keepPodOn(site, stuckOn);

@@ -1,4 +1,5 @@
 import { status } from '@grpc/grpc-js';
+import { minutes } from '../../../../core/values/millis.ts';
 import type { LifecycleService } from '../../../../talos/gen/machine/lifecycle_pb.ts';
 import { installBeside } from '../../disk/sim-disk.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
@@ -30,10 +31,11 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
       }
       yield* output(stamped(write(version), clock.now()));
       node.change({});
-      yield exit(0);
     } finally {
       busy.delete(node);
     }
+    if (node.host.strikes('upgrade-unheard')) await clock.sleep(minutes(24 * 60), signal);
+    yield exit(0);
   }
 
   const present = (call: string, store: string, image: string) => {
