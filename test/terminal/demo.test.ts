@@ -13,7 +13,7 @@ it('the demo asks who sits there, stays on, and can be looked around in from a s
   await one.types('node-3');
   await one.shows(/pool data[^]*y\/N/);
   await one.types('y');
-  await one.shows(/node-1, node-3 have the pool data/);
+  await one.shows(/done +It is read on node-\d[^]*node-1, node-3 have the pool data/);
   const said = await one.shows(/kubectl get nodes +the cluster itself/);
   const enter = /\. \/\S+\/enter/.exec(said)?.[0] ?? '';
 
