@@ -60,6 +60,9 @@ export class AttackNetwork {
     await this.#ip('server', `address add ${attacked.server}/22 dev eth1`);
     await this.#ip('rack', 'address add 10.77.0.1/22 dev br0');
     await this.#ip('rack', `route add local ${attacked.machines} dev lo`);
+    // One kernel plays all addresses of the rack, and would share among them the one refusal a second by which the MTU is tried.
+    const unlimited = 'echo 0 > /proc/sys/net/ipv4/icmp_ratemask';
+    await runCommand('ip', ['netns', 'exec', this.#nameOf('rack'), 'sh', '-c', unlimited]);
     await this.#ip('stranger', 'address add 10.77.3.1/22 dev eth1');
     await this.#ip('stranger', `route add local ${attacked.strangers} dev lo`);
   }
