@@ -1,6 +1,6 @@
 import type { OutputChunk } from 'rolldown';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bundle } from './bundle.ts';
+import { bundle, together } from './bundle.ts';
 
 /** What draws, speaks to machines or to a cluster, opens keys, chooses machines or says what is wrong in a file, and where. */
 const heavy = [
@@ -38,6 +38,20 @@ describe('what a command line loads', () => {
     expect(start()).toContain('commander');
     const slow = ['node:http', 'node:dgram', 'node:tls', 'node:crypto', 'node:process', 'node:child_process'];
     expect(among([...heavy, 'js-yaml', ...slow], start())).toEqual([]);
+  });
+
+  it.each(together)(
+    'has modules for its file $name: a rule that names a moved one fails by no other sign',
+    ({ test }) => {
+      expect(chunks.flatMap(({ moduleIds }) => moduleIds).filter((id) => test.test(id))).not.toEqual([]);
+    },
+  );
+
+  it('is none of the typed API of Kubernetes, which would be most of all that there is', () => {
+    const modules = chunks.flatMap((chunk) => Object.entries(chunk.modules));
+    const library = modules.filter(([id, { renderedLength }]) => id.includes('/client-node/') && renderedLength > 0);
+    expect(library).not.toEqual([]);
+    expect(library.map(([id]) => id).filter((id) => /\/gen\/(models|types)\//.test(id))).toEqual([]);
   });
 
   it('is one file for what all of them need, wherever its parts lie', () => {

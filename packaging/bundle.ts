@@ -3,7 +3,7 @@ import { build, type OutputChunk } from 'rolldown';
 import { prepareModules, usedLate } from './prepare-modules.ts';
 
 /** What is loaded together, with all that it needs, is one file: each further one costs a start about 2 ms. */
-const together = [
+export const together = [
   // What every command needs, or every command that only answers.
   {
     name: 'start',
@@ -11,26 +11,27 @@ const together = [
   },
   { name: 'yaml-values', test: /\/js-yaml\// },
   { name: 'quick-zod', test: /^rackwright:zod$/ },
-  { name: 'certificates', test: /\/bin\/actions\/list-certs\.ts$/ },
-  { name: 'rack-file', test: /\/bin\/session\/read-rack-place\.ts$/ },
-  { name: 'machines', test: /\/bin\/actions\/get-machines\.ts$/ },
+  { name: 'certificates', test: /\/bin\/actions\/access\/list-certs\.ts$/ },
+  { name: 'rack-file', test: /\/bin\/session\/rack\/read-rack-place\.ts$/ },
+  { name: 'machines', test: /\/bin\/actions\/look\/get-machines\.ts$/ },
 ];
 
-/** What of ours has an effect by being loaded; everything else is left out where nobody uses it. */
-const withSideEffects = /\/bin\/rackwright\.ts$|\/node_modules\//;
+/** What may have an effect by being loaded; everything else is left out where nobody uses it. */
+const withSideEffects = /\/node_modules\/(?!@kubernetes\/client-node\/dist\/)/;
 
 /**
  * Puts Rackwright and all that it needs into a few files of `folder`: what a command does not need is in files that it does
  * not load. `folder` left out: nothing is written. koffi stays a package, because it has a binary.
  */
-export async function bundle(folder?: string): Promise<readonly OutputChunk[]> {
+export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Promise<readonly OutputChunk[]> {
   const { output } = await build({
-    input: { rackwright: 'bin/rackwright.ts', zod: 'zod', ...usedLate },
+    // `prepareModules` wants the others as files of their own.
+    input: { [basename(program, '.ts')]: program, zod: 'zod', ...usedLate },
     platform: 'node',
     // The last one is for who develops ink, and is never loaded.
     external: ['koffi', 'react-devtools-core'],
     transform: { define: { 'process.env.NODE_ENV': '"production"' } },
-    treeshake: { moduleSideEffects: (id) => withSideEffects.test(id) },
+    treeshake: { moduleSideEffects: (id) => id.endsWith(program) || withSideEffects.test(id) },
     plugins: [...prepareModules],
     logLevel: 'warn',
     write: folder !== undefined,

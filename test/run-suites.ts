@@ -131,7 +131,7 @@ async function runVitest({ project, files = [], workers = 1 }: VitestRun, limitM
 
 /** Resolves when the script has ended, however it did: the suite does by itself what is lacking. */
 function beginAhead(script: string): Promise<void> {
-  const child = spawn('chrt', ['--idle', '0', process.execPath, script], { stdio: 'ignore', timeout: 30 * 60_000 });
+  const child = spawn('chrt', ['--idle', '0', process.execPath, script], { stdio: 'ignore', timeout: 50 * 60_000 });
   return new Promise((resolve) => {
     child.on('error', () => resolve());
     child.on('exit', () => resolve());

@@ -40,7 +40,7 @@ const formAndTypes = [
 const arrowRules = '.dependency-cruiser.mjs';
 const onChanged = (rules: string, ...command: string[]) => ['node', 'test/check-changed.ts', rules, ...command];
 
-/** Every suite, in the order in which they run: the quick ones first. */
+/** Every suite, in the order in which they run: the quick ones first, and last those that leave the processor no time for work `ahead`. */
 export const suites: readonly Suite[] = [
   {
     name: 'ground',
@@ -146,36 +146,6 @@ export const suites: readonly Suite[] = [
     runs: { project: 'kernel' },
   },
   {
-    name: 'peers',
-    proves:
-      "our configs, secrets and client in Talos' own Go code, its client and talosctl against our simulated nodes, an upgrade on a real control plane, and Flux' own controllers",
-    when: 'all',
-    takesSeconds: 720,
-    limitMinutes: 45,
-    needs: [
-      binary('go', 'Go 1.26 (go.dev/dl), with a module proxy or a warm module cache'),
-      {
-        what: "Python's jsonschema",
-        from: 'python3-jsonschema',
-        isThere: () => pythonWith('jsonschema') !== undefined,
-      },
-      binary('git', 'git'),
-      binary('docker-registry', 'docker-registry'),
-      binary('setpriv', 'util-linux'),
-    ],
-    runs: { project: 'peers' },
-    ahead: 'test/peers/build-peers.ts',
-  },
-  {
-    name: 'sim',
-    proves: 'the whole command against a simulated rack, killed after every record of its journal',
-    when: 'all',
-    takesSeconds: 900,
-    limitMinutes: 45,
-    needs: [],
-    runs: { project: 'sim', workers: 2 },
-  },
-  {
     name: 'attack',
     proves:
       'whoever plugs a computer into the provisioning network, shares the operator’s or works beside him gets no keys and harms nothing',
@@ -221,6 +191,37 @@ export const suites: readonly Suite[] = [
       binary('dpkg-deb', 'dpkg'),
     ],
     runs: { project: 'firmware' },
+  },
+  {
+    name: 'peers',
+    proves:
+      "our configs, secrets and client in Talos' own Go code, its client and talosctl against our simulated nodes, an upgrade on a real control plane, and Flux' own controllers",
+    when: 'all',
+    takesSeconds: 720,
+    limitMinutes: 45,
+    needs: [
+      binary('go', 'Go 1.26 (go.dev/dl), with a module proxy or a warm module cache'),
+      {
+        what: "Python's jsonschema",
+        from: 'python3-jsonschema',
+        isThere: () => pythonWith('jsonschema') !== undefined,
+      },
+      binary('micromamba', 'mamba.readthedocs.io: it fetches Kubernetes from conda-forge'),
+      binary('git', 'git'),
+      binary('docker-registry', 'docker-registry'),
+      binary('setpriv', 'util-linux'),
+    ],
+    runs: { project: 'peers', workers: 2 },
+    ahead: 'test/peers/build-peers.ts',
+  },
+  {
+    name: 'sim',
+    proves: 'the whole command against a simulated rack, killed after every record of its journal',
+    when: 'all',
+    takesSeconds: 900,
+    limitMinutes: 45,
+    needs: [],
+    runs: { project: 'sim', workers: 2 },
   },
 ];
 

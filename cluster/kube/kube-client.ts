@@ -1,11 +1,11 @@
 import { Fault } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import type { PodCommand } from './exec/exec-in-pod.ts';
-import { ownersIn } from './kube-faults.ts';
 import { dig, digList, type KubeObject, nameOf } from './kube-object.ts';
-import { isSuccess, type KubeTransport, openTransport } from './kube-transport.ts';
 import { pathOf, type Resource, rootOf, unknownResource } from './resource-path.ts';
 import { answerOfProgram, proxyTo, type ServicePath } from './service-proxy.ts';
+import type { PodCommand } from './wire/exec-in-pod.ts';
+import { ownersIn } from './wire/kube-faults.ts';
+import { isSuccess, type KubeTransport, openTransport } from './wire/kube-transport.ts';
 
 /** Owner of every field that Rackwright applies. */
 export const fieldManager = 'rackwright';

@@ -1,7 +1,7 @@
-import { faultOfAnswer } from './kube-faults.ts';
 import { dig } from './kube-object.ts';
-import { isSuccess, type KubeReply } from './kube-transport.ts';
 import { pathOf, unknownResource } from './resource-path.ts';
+import { faultOfAnswer } from './wire/kube-faults.ts';
+import { isSuccess, type KubeReply } from './wire/kube-transport.ts';
 
 /** A path that the program behind a Service serves over HTTP. */
 export interface ServicePath {

@@ -23,18 +23,18 @@ export interface GoBuild {
 export async function buildGo(directory: string, build: GoBuild = {}): Promise<string> {
   const { modfile = 'go.mod', tags = '', program = '.' } = build;
   const source = resolve('test/peers', directory);
-  const hash = createHash('sha256').update(modfile).update(tags);
+  const hash = createHash('sha256').update(modfile).update(tags).update(program);
   // Of another module's program nothing here counts but the versions.
   const isSource = program === '.' ? /\.(go|mod|sum)$/ : new RegExp(`^${basename(modfile, '.mod')}\\.(mod|sum)$`);
   const names = (await readdir(source)).filter((name) => isSource.test(name)).sort();
   for (const name of names) hash.update(name).update(await readFile(join(source, name)));
-  const name = program === '.' ? directory : basename(program);
+  const name = program === '.' ? directory : basename(program.replace(/\/v\d+$/, ''));
   const binary = join(cache, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (await exists(binary)) return binary;
   await mkdir(cache, { recursive: true });
   const unfinished = `${binary}.${process.pid}`;
-  // The same for all, so that what two programs import is compiled once. Without inlining that takes half the time.
-  const quick = ['-trimpath', '-gcflags=all=-l', '-ldflags=-s -w'];
+  // The same for all, so that what two programs import is compiled once. Without inlining and what a debugger wants that takes half the time.
+  const quick = ['-trimpath', '-gcflags=all=-l -dwarf=false', '-ldflags=-s -w'];
   const flags = ['-mod=readonly', '-buildvcs=false', ...quick, `-modfile=${modfile}`, '-tags', tags];
   await run('nice', ['-n', '10', 'go', 'build', ...flags, '-o', unfinished, program], {
     cwd: source,

@@ -14,8 +14,8 @@ import {
   setOutOfService,
 } from '../../cluster/index.ts';
 import { digList } from '../../cluster/kube/kube-object.ts';
-import { openTransport } from '../../cluster/kube/kube-transport.ts';
 import { isEstablished } from '../../cluster/kube/readiness.ts';
+import { openTransport } from '../../cluster/kube/wire/kube-transport.ts';
 import { Fault } from '../../core/fault.ts';
 import type { Step } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
@@ -24,7 +24,8 @@ import { type UseKube } from '../../rack/access/cluster-access.ts';
 import { createKubeCredentials, type KubeCredentials } from '../lab/kubernetes/kube-credentials.ts';
 import { serveKube } from '../lab/kubernetes/kube-server.ts';
 import { KubeStore } from '../lab/kubernetes/objects/kube-store.ts';
-import { buildControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
+import { startControlPlane } from './kube-apiserver/start-control-plane.ts';
 
 const manifest = readFileSync(new URL('../lab/flux-install.yaml', import.meta.url), 'utf8');
 const aBuildAt = 45 * 60_000;

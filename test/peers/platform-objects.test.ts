@@ -5,12 +5,13 @@ import { catalog } from '../../cluster/catalog/catalog.ts';
 import { layerKustomization } from '../../cluster/delivery/layer-kustomization.ts';
 import { platformLayers } from '../../cluster/delivery/layers.ts';
 import { connectKube, type KubeClient, type KubeObject } from '../../cluster/index.ts';
-import { type KubeTransport, openTransport } from '../../cluster/kube/kube-transport.ts';
 import { isEstablished } from '../../cluster/kube/readiness.ts';
+import { type KubeTransport, openTransport } from '../../cluster/kube/wire/kube-transport.ts';
 import { everyOrder } from '../catalog/every-order.ts';
 import { rackWith } from '../catalog/rack-with.ts';
 import { createKubeCredentials } from '../lab/kubernetes/kube-credentials.ts';
-import { buildControlPlane, type ControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
+import { type ControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
 import { buildHelm } from './services/build-helm.ts';
 import { renderEveryOrder } from './services/render-releases.ts';
 

@@ -7,6 +7,8 @@ const afterMillis = 2000;
  */
 export function limitHeapGrowth(): void {
   setTimeout(() => {
+    // What is written under the new flags no start could use.
+    process.getBuiltinModule('node:module').flushCompileCache();
     process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=50 --expose-gc');
     // The next limit was set by the old rule, and only a collection sets it anew.
     process.getBuiltinModule('node:vm').runInNewContext('gc()');

@@ -2,8 +2,8 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { dig, digList, type KubeObject } from '../../kube/kube-object.ts';
-import { isSuccess } from '../../kube/kube-transport.ts';
 import { answerOfProgram, type ServicePath } from '../../kube/service-proxy.ts';
+import { isSuccess } from '../../kube/wire/kube-transport.ts';
 
 const securePort = 3371;
 

@@ -6,7 +6,7 @@ import { runFlux } from '../../lab/kubernetes/flux/flux-controllers.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
 import { serveKube } from '../../lab/kubernetes/kube-server.ts';
 import { KubeStore } from '../../lab/kubernetes/objects/kube-store.ts';
-import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { buildFlux, type FluxPrograms } from './build-flux.ts';
 import { type FluxCluster, startFluxCluster } from './start-flux-cluster.ts';
 import { type FluxSourceServer, type SourceFiles, startFluxSource } from './start-flux-source.ts';

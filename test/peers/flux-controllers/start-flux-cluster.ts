@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
 import { arrangeFlux, connectKube, type KubeClient, type KubeObject, parseManifests } from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
-import { openTransport } from '../../../cluster/kube/kube-transport.ts';
+import { openTransport } from '../../../cluster/kube/wire/kube-transport.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
+import type { ControlPlanePrograms } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';
 import type { FluxPrograms } from './build-flux.ts';
 import { type FluxPod, startFluxPod } from './start-flux-pod.ts';
@@ -21,7 +22,10 @@ export interface FluxCluster {
 }
 
 /** A real kube-apiserver, in which nothing of Flux is yet. */
-export async function startFluxCluster(controlPlane: string, programs: FluxPrograms): Promise<FluxCluster> {
+export async function startFluxCluster(
+  controlPlane: ControlPlanePrograms,
+  programs: FluxPrograms,
+): Promise<FluxCluster> {
   const credentials = await createKubeCredentials();
   const server = await startControlPlane(controlPlane, credentials);
   const kubeconfig = await credentials.kubeconfig(server.port);

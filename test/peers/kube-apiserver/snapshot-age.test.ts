@@ -7,19 +7,20 @@ import { connectKube, readEtcdSnapshot } from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
 import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
-import { buildControlPlane, startControlPlane } from './start-control-plane.ts';
+import { buildControlPlane } from './build-control-plane.ts';
+import { startControlPlane } from './start-control-plane.ts';
 
-const program = await buildControlPlane();
+const programs = await buildControlPlane();
 
 it('a snapshot tells until when it knows the cluster, by the lease that a real API server has stored', {
   timeout: 300_000,
 }, async () => {
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-age-'));
-  const members = await startEtcd(['cp-1'], { address: '127.104.2.1', directory, command: [program, 'etcd-member'] });
+  const members = await startEtcd(['cp-1'], { address: '127.104.2.1', directory, command: [programs.etcd] });
   onTestFinished(() => stopEtcd(members).then(() => rm(directory, { recursive: true, force: true })));
   const credentials = await createKubeCredentials();
   const server = await startControlPlane(
-    program,
+    programs,
     credentials,
     members.map(({ endpoint }) => endpoint),
   );

@@ -4,11 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { KubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
-import { buildGo } from '../build-go.ts';
 import { freePorts } from '../free-ports.ts';
-
-/** The path of the real kube-apiserver, controller-manager, scheduler and etcd in one program. */
-export const buildControlPlane = (): Promise<string> => buildGo('kube-apiserver');
+import type { ControlPlanePrograms } from './build-control-plane.ts';
 
 export interface ControlPlane {
   readonly port: number;
@@ -17,7 +14,7 @@ export interface ControlPlane {
 
 /** A kube-apiserver on loopback with the `etcd` at these URLs, or one of its own; all that it wrote is gone after `stop`. */
 export async function startControlPlane(
-  executable: string,
+  programs: ControlPlanePrograms,
   credentials: KubeCredentials,
   etcd?: readonly string[],
 ): Promise<ControlPlane> {
@@ -45,19 +42,28 @@ export async function startControlPlane(
     'anonymous-auth': 'false',
   };
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-  const part =
-    etcd === undefined
-      ? ['etcd', join(folder, 'etcd'), `http://127.0.0.1:${etcdPort}`]
-      : ['apiserver', `--etcd-servers=${etcd.join()}`];
-  const stop = startPart(executable, [...part, ...args], folder);
-  return { port, stop: () => stop().finally(() => rmSync(folder, { recursive: true, force: true })) };
+  const running = new AsyncDisposableStack();
+  running.defer(() => rmSync(folder, { recursive: true, force: true }));
+  const ownEtcd = `http://127.0.0.1:${etcdPort}`;
+  if (etcd === undefined) running.defer(startPart(programs.etcd, loneEtcdFlags(ownEtcd), folder));
+  running.defer(startPart(programs.apiserver, [`--etcd-servers=${etcd?.join() ?? ownEtcd}`, ...args], folder));
+  return { port, stop: () => running.disposeAsync() };
+}
+
+function loneEtcdFlags(url: string): readonly string[] {
+  // A socket in the working directory; etcd wants the form of a host and a port.
+  const peer = 'unix://peer:1';
+  return [
+    ...['--unsafe-no-fsync', '--log-level=error', `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
+    ...[`--listen-peer-urls=${peer}`, `--initial-advertise-peer-urls=${peer}`, `--initial-cluster=default=${peer}`],
+  ];
 }
 
 /** Starts a program that never outlives this one. Gives what ends it, which rejects with its last words if it had ended by itself. */
 export function startPart(executable: string, args: readonly string[], cwd: string): () => Promise<void> {
   const child = spawn('setpriv', ['--pdeathsig', 'KILL', executable, ...args], {
     cwd,
-    stdio: ['pipe', 'ignore', 'pipe'],
+    stdio: ['ignore', 'ignore', 'pipe'],
   });
   let words = '';
   child.stderr.on('data', (chunk: Buffer) => {
@@ -68,6 +74,6 @@ export function startPart(executable: string, args: readonly string[], cwd: stri
     const endedByItself = child.exitCode !== null;
     child.kill('SIGKILL');
     await ended;
-    if (endedByItself) throw new Error(`${executable} ${args[0] ?? ''} ended by itself:\n${words}`);
+    if (endedByItself) throw new Error(`${executable} ended by itself:\n${words}`);
   };
 }

@@ -5,7 +5,8 @@ import { expect, vi } from 'vitest';
 import { connectKube, type KubeClient } from '../../../cluster/index.ts';
 import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
-import { buildControlPlane, startControlPlane, startPart } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
+import { startControlPlane, startPart } from '../kube-apiserver/start-control-plane.ts';
 import { buildKwok } from './build-kwok.ts';
 
 /**
@@ -16,20 +17,19 @@ export async function startCluster(
   opened: AsyncDisposableStack,
   kwokFlags: readonly string[] = [],
 ): Promise<{ readonly kube: KubeClient; readonly kubeconfig: string }> {
-  const [program, kwok] = [await buildControlPlane(), await buildKwok()];
+  const [programs, kwok] = [await buildControlPlane(), await buildKwok()];
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-cluster-'));
   opened.defer(() => rm(directory, { recursive: true, force: true }));
   const etcd = await startEtcd(['a', 'b', 'c'], {
     address: '127.0.0.1',
     directory,
-    // Debian's is too old for this API server's watch cache.
-    command: [program, 'etcd-member'],
+    command: [programs.etcd],
     flags: ['--unsafe-no-fsync', '--election-timeout=5000'],
   });
   opened.defer(() => stopEtcd(etcd));
   const credentials = await createKubeCredentials();
   const server = await startControlPlane(
-    program,
+    programs,
     credentials,
     etcd.map(({ endpoint }) => endpoint),
   );
@@ -43,8 +43,8 @@ export async function startCluster(
   const alone = [access, '--leader-elect=false', '--secure-port=0', '--kube-api-qps=500', '--kube-api-burst=1000'];
   const controllers =
     '--controllers=deployment,replicaset,statefulset,daemonset,disruption,nodelifecycle,serviceaccount';
-  opened.defer(startPart(program, ['controller-manager', ...alone, controllers], directory));
-  opened.defer(startPart(program, ['scheduler', ...alone], directory));
+  opened.defer(startPart(programs.controllerManager, [...alone, controllers], directory));
+  opened.defer(startPart(programs.scheduler, alone, directory));
   const stages = `--config=${resolve('test/peers/kwok/stages.yaml')}`;
   opened.defer(
     startPart(

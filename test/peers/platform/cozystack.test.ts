@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { connectKube, diffPlatform, type KubeClient, type KubeObject, readPlatform } from '../../../cluster/index.ts';
-import { type KubeTransport, openTransport } from '../../../cluster/kube/kube-transport.ts';
+import { type KubeTransport, openTransport } from '../../../cluster/kube/wire/kube-transport.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { handOffPlan } from '../../../installer/hand-off/hand-off-plan.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
-import { buildControlPlane, startControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
+import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';
 import { report } from './play-containers.ts';
 import { definitions } from './stand-ins.ts';
 import { soon } from './start-empty-cluster.ts';

@@ -14,7 +14,7 @@ import { pushArtifact } from '../../../installer/index.ts';
 import { rackText } from '../../catalog/rack-text.ts';
 import { CliWorld } from '../../fakes/cli-world.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
-import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { workload } from './stand-ins.ts';
 import { startEmptyCluster } from './start-empty-cluster.ts';
 import { login, loginSecret, startRegistry } from './start-registry.ts';

@@ -3,7 +3,7 @@ import { catalog } from '../../../cluster/catalog/catalog.ts';
 import type { ReadyRule } from '../../../cluster/catalog/ready-rule.ts';
 import { objectReadiness } from '../../../cluster/delivery/object-readiness.ts';
 import { digText, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
-import type { KubeTransport } from '../../../cluster/kube/kube-transport.ts';
+import type { KubeTransport } from '../../../cluster/kube/wire/kube-transport.ts';
 import { Fault } from '../../../core/fault.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { definitions } from './stand-ins.ts';

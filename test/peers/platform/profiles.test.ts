@@ -16,7 +16,7 @@ import { rackWith } from '../../catalog/rack-with.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
 import type { HandOffRun } from '../flux-controllers/run-hand-off.ts';
 import { freePorts } from '../free-ports.ts';
-import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { expectOneManager, expectOpen, expectReleasedInOrder, helmRelease, kustomization } from './expect-platform.ts';
 import { standInChart } from './stand-ins.ts';
 import { soon, startEmptyCluster } from './start-empty-cluster.ts';

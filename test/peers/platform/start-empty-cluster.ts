@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import { fluxObjects, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
-import { openTransport } from '../../../cluster/kube/kube-transport.ts';
+import { openTransport } from '../../../cluster/kube/wire/kube-transport.ts';
 import type { FluxSource, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { handOffPlan } from '../../../installer/hand-off/hand-off-plan.ts';
@@ -11,7 +11,8 @@ import { MemoryFiles } from '../../fakes/memory-files.ts';
 import type { FluxPrograms } from '../flux-controllers/build-flux.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { startFluxCluster } from '../flux-controllers/start-flux-cluster.ts';
-import { buildControlPlane, startPart } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
+import { startPart } from '../kube-apiserver/start-control-plane.ts';
 import { playContainers } from './play-containers.ts';
 import { workload } from './stand-ins.ts';
 
@@ -19,8 +20,8 @@ export const soon = { timeout: 420_000, interval: 2000 };
 
 /** A cluster as Talos leaves it: real API server and controller-manager, one node, and a CoreDNS that has no network. */
 export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDisposableStack) {
-  const program = await buildControlPlane();
-  const cluster = await startFluxCluster(program, programs);
+  const controlPlane = await buildControlPlane();
+  const cluster = await startFluxCluster(controlPlane, programs);
   opened.defer(() => cluster.stop());
   const { client, kubeconfig } = cluster;
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-platform-'));
@@ -30,8 +31,8 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
     '--controllers=deployment,replicaset,statefulset,daemonset,serviceaccount,persistentvolume-binder';
   opened.defer(
     startPart(
-      program,
-      ['controller-manager', '--kubeconfig=kubeconfig', '--leader-elect=false', '--secure-port=0', controllers],
+      controlPlane.controllerManager,
+      ['--kubeconfig=kubeconfig', '--leader-elect=false', '--secure-port=0', controllers],
       folder,
     ),
   );

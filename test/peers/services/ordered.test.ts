@@ -6,7 +6,7 @@ import { pushServiceCharts } from '../../../installer/index.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
 import { type FluxSourceServer, startFluxSource } from '../flux-controllers/start-flux-source.ts';
-import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { helmRelease, kustomization } from '../platform/expect-platform.ts';
 import { definitions } from '../platform/stand-ins.ts';
 import { soon, startEmptyCluster } from '../platform/start-empty-cluster.ts';

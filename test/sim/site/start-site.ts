@@ -60,6 +60,9 @@ interface RunWishes {
 const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/test/sim/site');
 const program = join(programFolder, 'rackwright-in-lab.js');
 
+/** Most commands are gone before optimised code pays, and the threads that make it take the processor from the next test. */
+const shortLived = ['--no-opt', '--no-maglev', '--single-threaded'];
+
 /** Of the management controllers of a site. */
 export const bmcLogin = { user: 'operator', password: 'not the factory’s' };
 
@@ -89,13 +92,13 @@ export async function startSite(options: {
    * - 215: diff
    * - 216 to 218: settings
    * - 219: orders
-   * - 226: platform
+   * - 226 and 227: platform
    * - 228: agent
    * - 229: rack-power
    * - 230 to 236: recover
    * - 237 and 248: storage-apply
    * - 238 to 241: kill-upgrade
-   * - 242 to 244 and 249: upgrade-schedules
+   * - 242 to 244 and 249 to 253: upgrade-schedules
    * - 245: upgrade-path
    * - 246 and 247: rotate
    */
@@ -112,7 +115,8 @@ export async function startSite(options: {
   readonly launch?: readonly string[];
 }): Promise<Site> {
   const { number, speed, change = (same: RackScenario) => same, changeFile = (same: string) => same } = options;
-  const [launcher = process.execPath, ...launching] = options.launch ?? [];
+  const [launcher = process.execPath, ...launching] =
+    options.launch ?? (options.isRealTime ? [] : [process.execPath, ...shortLived]);
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-site-'));
   await writeFile(join(folder, 'talos.efi'), Buffer.alloc(400_000, 'UKI'));
   const ports = { dhcp: 20_000 + number, proxyDhcp: 21_000 + number, tftp: 22_000 + number, http: 23_000 + number };

@@ -8,8 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
 import { readEtcdSnapshot } from '../../../cluster/index.ts';
 import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
-import { buildGo } from '../build-go.ts';
-import { buildControlPlane } from '../kube-apiserver/start-control-plane.ts';
+import { buildEtcd, buildEtcdutl } from './build-etcd.ts';
 
 let directory: string;
 let etcd: RealMember;
@@ -17,8 +16,8 @@ let etcdutl: string;
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
-  etcdutl = await buildGo('etcdutl', { program: 'go.etcd.io/etcd/etcdutl/v3' });
-  const command = [await buildControlPlane(), 'etcd-member'];
+  etcdutl = await buildEtcdutl();
+  const command = [await buildEtcd()];
   const [member] = await startEtcd(['cp-1'], { address: '127.104.0.1', directory, command });
   if (member === undefined) throw new Error('etcd did not start');
   etcd = member;

@@ -20,8 +20,8 @@ import { MemoryFiles } from '../../fakes/memory-files.ts';
 import { type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { statusOfMember, talosOfMember } from '../../interop/etcd/talos-of-member.ts';
 import { scaledClock } from '../../lab/time/scaled-clock.ts';
+import { buildEtcd } from './build-etcd.ts';
 import { PeerNetwork } from './peer-network.ts';
-import { buildControlPlane } from './start-control-plane.ts';
 
 const address = '127.104.0.5';
 const clock = scaledClock(nodeClock, 30);
@@ -33,7 +33,7 @@ let network: PeerNetwork;
 let members: readonly RealMember[] = [];
 
 beforeAll(async () => {
-  program = await buildControlPlane();
+  program = await buildEtcd();
 });
 afterEach(async () => {
   await stopEtcd(members);
@@ -59,7 +59,7 @@ async function start(count: number): Promise<MemberSite> {
   ];
   network = new PeerNetwork();
   const advertise = (name: string, url: string) => network.plug(name, url);
-  members = await startEtcd(names, { address, directory, flags, advertise, command: [program, 'etcd-member'] });
+  members = await startEtcd(names, { address, directory, flags, advertise, command: [program] });
   for (const one of members) if (one.name !== 'cp-1') await talosOfMember(one, members).etcdForfeitLeadership();
   return {
     controlPlanes: names.map((name, at) => ({

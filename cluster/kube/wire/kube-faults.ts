@@ -1,5 +1,5 @@
-import { defineFault, type Fault, type FaultDefinition } from '../../core/fault.ts';
-import { dig, digList, digText } from './kube-object.ts';
+import { defineFault, type Fault, type FaultDefinition } from '../../../core/fault.ts';
+import { dig, digList, digText } from '../kube-object.ts';
 
 /** A request as faults name it. */
 export interface Asked {

@@ -1,8 +1,10 @@
-import type { KubeConfig, RequestContext } from '@kubernetes/client-node';
-import { defineFault } from '../../core/fault.ts';
-import { type Millis, seconds } from '../../core/values/millis.ts';
-import { execInPod, type PodCommand } from './exec/exec-in-pod.ts';
+import { Agent } from 'node:https';
+import { defineFault } from '../../../core/fault.ts';
+import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { askOverHttps } from './ask-over-https.ts';
+import { execInPod, type PodCommand } from './exec-in-pod.ts';
 import { type Asked, faultOfAnswer, faultOfSilence } from './kube-faults.ts';
+import type { KubeConfig } from './kube-library.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'PATCH' | 'POST' | 'PUT' | 'DELETE';
@@ -44,32 +46,29 @@ const badKubeconfig = defineFault<{ why: string }>('kube/kubeconfig', {
 
 const usualDeadline: Millis = seconds(10);
 
+/** A connection that lay unused for longer may have been ended by the other side, which the next request would be the first to learn. */
+const idleLimit: Millis = seconds(4);
+
 /**
- * `at`: an API server's own address, instead of the shared one of the kubeconfig. Opens nothing yet: the first request reads the kubeconfig, and connects. The client library gives kubeconfig, TLS and credentials; its typed
- * API is passed by, because its serializer drops every field that it would rename (`default`, `enum`, `from`,
- * `x-kubernetes-*`), and its dispatcher is kept, because it makes a new connection pool for every request.
- * It is loaded by the first request, too: that takes as long as everything else of the program together.
+ * `at`: an API server's own address, instead of the shared one of the kubeconfig. Opens nothing yet: the first request loads the client
+ * library, reads the kubeconfig, and connects. The library gives kubeconfig, TLS and credentials. Its typed API is passed by, because its
+ * serializer drops every field that it would rename (`default`, `enum`, `from`, `x-kubernetes-*`).
  */
 export function openTransport(kubeconfigText: string, at?: string): KubeTransport {
   let opened: Promise<Opened> | undefined;
-  let pool: ReturnType<RequestContext['getDispatcher']>;
+  const pool = new Agent({ keepAlive: true, timeout: idleLimit });
 
   const ask = async (
-    { library, config, server }: Opened,
-    request: KubeRequest,
+    { config, server }: Opened,
+    { method, path, contentType, body }: KubeRequest,
     signal: AbortSignal,
   ): Promise<KubeReply> => {
-    const context = new library.RequestContext(`${server}${request.path}`, request.method);
-    await config.applySecurityAuthentication(context);
-    pool ??= context.getDispatcher();
-    if (pool !== undefined) context.setDispatcher(pool);
-    context.setHeaderParam('Accept', 'application/json');
-    context.setHeaderParam('User-Agent', 'rackwright');
-    if (request.contentType !== undefined) context.setHeaderParam('Content-Type', request.contentType);
-    if (request.body !== undefined) context.setBody(request.body);
-    context.setSignal(signal);
-    const response = await new library.IsomorphicFetchHttpLibrary().send(context).toPromise();
-    return { code: response.httpStatusCode, body: await response.body.text() };
+    const type = contentType === undefined ? {} : { 'Content-Type': contentType };
+    const options = { method, signal, headers: { Accept: 'application/json', 'User-Agent': 'rackwright', ...type } };
+    await config.applyToHTTPSOptions(options);
+    // The library's agent keeps no connection, but knows the way through a proxy.
+    const way = config.getCurrentCluster()?.proxyUrl === undefined ? { agent: pool } : {};
+    return askOverHttps(`${server}${path}`, { ...options, ...way }, body);
   };
 
   const opening = () => (opened ??= open(kubeconfigText, at));
@@ -120,7 +119,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
       }
     },
     async close() {
-      await pool?.destroy();
+      pool.destroy();
     },
   };
   return transport;
@@ -129,14 +128,14 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
 export const isSuccess = (code: number): boolean => code >= 200 && code <= 299;
 
 interface Opened {
-  readonly library: typeof import('@kubernetes/client-node');
+  readonly library: typeof import('./kube-library.ts');
   readonly config: KubeConfig;
   readonly server: string;
 }
 
 /** The thrown text may quote the file, which holds a private key: it is not shown and not kept as a cause. */
 async function open(text: string, at: string | undefined): Promise<Opened> {
-  const library = await import('@kubernetes/client-node');
+  const library = await import('./kube-library.ts');
   const config = new library.KubeConfig();
   try {
     config.loadFromString(text);

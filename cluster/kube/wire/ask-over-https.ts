@@ -1,0 +1,23 @@
+import type { IncomingMessage } from 'node:http';
+import { type RequestOptions, request } from 'node:https';
+import { buffer } from 'node:stream/consumers';
+import { promisify } from 'node:util';
+import { gunzip } from 'node:zlib';
+
+/** One request and its whole answer, which an API server packs when it is large. Rejects when the connection ends before the answer does. */
+export async function askOverHttps(
+  url: string,
+  options: RequestOptions & { readonly headers: Readonly<Record<string, string>> },
+  body: string | undefined,
+): Promise<{ readonly code: number; readonly body: string }> {
+  const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };
+  const headers = { ...options.headers, ...length, 'Accept-Encoding': 'gzip' };
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, { ...options, headers }, resolve)
+      .on('error', reject)
+      .end(body);
+  });
+  const bytes = await buffer(answer);
+  const plain = answer.headers['content-encoding'] === 'gzip' ? await promisify(gunzip)(bytes) : bytes;
+  return { code: answer.statusCode ?? 0, body: plain.toString() };
+}
