@@ -3,9 +3,10 @@ import type { RunView, StepView } from './run-view.ts';
 
 /** The steps of a plan, with what is already known of those that were there before. */
 export function foldPlan(steps: readonly StepView[], plan: PlanView): readonly StepView[] {
+  const known = new Map(steps.map((step) => [step.id, step]));
   return plan.steps.map(
     ({ id, title, machine }) =>
-      steps.find((step) => step.id === id) ?? {
+      known.get(id) ?? {
         id,
         title,
         status: 'planned',

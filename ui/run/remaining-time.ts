@@ -9,8 +9,9 @@ import type { RunView } from './run-view.ts';
  */
 export function remainingTime({ plan, approved, steps, outcome }: RunView, now: Millis): Millis | undefined {
   if (plan === undefined || approved === undefined || outcome !== undefined) return undefined;
+  const byId = new Map(steps.map((step) => [step.id, step]));
   const rest = longestWay(plan.steps, ({ id, estimatedMinutes = 0 }) => {
-    const step = steps.find((one) => one.id === id);
+    const step = byId.get(id);
     if (step?.status === 'done') return 0;
     const begun = step?.since === undefined ? undefined : parseTimestamp(step.since);
     return Math.max(0, minutes(estimatedMinutes) - (begun === undefined ? 0 : now - begun));

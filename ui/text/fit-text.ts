@@ -6,10 +6,14 @@ const widthOf = (character: string): number =>
 
 /** How many columns of a terminal a text takes. */
 export function lengthOf(text: string): number {
-  let length = text.length;
-  for (const character of text.match(/[^ -~]/gu) ?? []) length += widthOf(character) - character.length;
+  if (isAscii(text)) return text.length;
+  let length = 0;
+  for (const character of text) length += character <= '~' ? 1 : widthOf(character);
   return length;
 }
+
+/** Nearly every text is, and a frame measures ten thousand. */
+export const isAscii = (text: string): boolean => !/[^ -~]/.test(text);
 
 /** As much of its beginning as has room, and never half of a character. */
 function headOf(text: string, width: number): string {

@@ -1,3 +1,5 @@
+import { isAscii } from './fit-text.ts';
+
 /** ASCII for the characters that our own sentences use; every other one is shown as a question mark. */
 const asciiOf: Readonly<Record<string, string>> = {
   '…': '...',
@@ -19,6 +21,7 @@ const asciiOf: Readonly<Record<string, string>> = {
  * escape sequences and line breaks in them, and marks that turn the reading direction, are shown as a question mark.
  */
 export function printable(text: string, { isUtf8 }: { readonly isUtf8: boolean }): string {
+  if (isAscii(text)) return text;
   const safe = text
     .replaceAll(/\s/gu, ' ')
     .replaceAll(/[\p{Cc}\p{Cs}\p{Co}\p{Cn}\u{200b}-\u{200f}\u{202a}-\u{202e}\u{2060}-\u{206f}\u{feff}]/gu, '?');

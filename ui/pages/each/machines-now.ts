@@ -49,7 +49,8 @@ export function machinesNow(facts: RackFacts): readonly MachineNow[] {
   return [
     ...Array.from(names, (name): MachineNow => {
       const known = { view: viewOf.get(name), report: reportOf.get(name), steps: stepsOf.get(name) ?? [] };
-      return { id: name, name, label: name, place: placeOf.get(name), ...nowOf(known, facts) };
+      const { report, address, state, does } = nowOf(known, facts);
+      return { id: name, name, label: name, place: placeOf.get(name), report, address, state, does };
     }),
     ...others.map((report): MachineNow => {
       const { name, macs, identity } = report;
@@ -64,8 +65,11 @@ export function machinesNow(facts: RackFacts): readonly MachineNow[] {
   ];
 }
 
-const byName = <One extends { readonly name?: string | undefined }>(all: readonly One[]) =>
-  new Map(all.map((one) => [one.name, one]));
+function byName<One extends { readonly name?: string | undefined }>(all: readonly One[]) {
+  const named = new Map<string | undefined, One>();
+  for (const one of all) named.set(one.name, one);
+  return named;
+}
 
 function nowOf(known: Known, facts: RackFacts) {
   const { view, report, steps } = known;
@@ -85,7 +89,7 @@ function stateNow({ view, report, steps }: Known, isWorkedOn: boolean, facts: Ra
   const { run, isAtWork, rackFile, machines } = facts;
   if (report?.held !== undefined) return machineStates.held;
   const unseen = machineStates['not seen'];
-  const inRun = view === undefined ? unseen : stateOf(view, { ...run, steps });
+  const inRun = view === undefined ? unseen : stateOf(view, { plan: run.plan, steps });
   // Without its rack file nobody can ask: what its last run has seen is all there is.
   if (inRun !== unseen && (isAtWork || rackFile === undefined)) return inRun;
   if (isWorkedOn) return machineStates.working;
