@@ -28,7 +28,7 @@ export { checkStatus } from './status/check-status.ts';
 export { isTrouble } from './status/judge-cluster.ts';
 export { type DiskLine, readDiskReport } from './storage/disks/disk-report.ts';
 export { runStorageWipe } from './storage/disks/run-storage-wipe.ts';
-export { runStorageApply } from './storage/pools/run-storage-apply.ts';
+export { firstPools, runStorageApply } from './storage/pools/run-storage-apply.ts';
 export { readStorageReport, type SecondLook } from './storage/read-storage-report.ts';
 export { runStorageRepair, type StorageRepair } from './storage/repair/run-storage-repair.ts';
 export type { StorageLine } from './storage/storage-report.ts';

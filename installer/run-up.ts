@@ -3,12 +3,13 @@ import type { Millis } from '../core/values/millis.ts';
 import type { Approval } from '../rack/run/approve-plan.ts';
 import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { operate } from '../rack/run/operate.ts';
-import { runOnRack } from '../rack/run/run-on-rack.ts';
+import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
 import { servingPlatform } from './artifact/serving-platform.ts';
 import { parseOverrides } from './checks/override.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
 import { handedOff, unpreparedPlan, wholeInstall } from './plan/whole-install.ts';
+import { withVolumes } from './plan/with-volumes.ts';
 
 export interface UpOptions extends RackOptions {
   readonly approval: Approval;
@@ -17,26 +18,33 @@ export interface UpOptions extends RackOptions {
   readonly overrides: readonly string[];
 }
 
-/** The main job: from a rack file and machines that power on to a cluster that Flux takes over. Never throws. */
-export const runUp = (given: UpOptions, ports: RackPorts): Promise<ExitCode> =>
+/**
+ * The main job: from a rack file and machines that power on to a cluster with its platform. `poolsOf` makes the first pools for volumes,
+ * which is no work of an installer. Never throws.
+ */
+export const runUp = (
+  given: UpOptions,
+  ports: RackPorts,
+  poolsOf: (options: UpOptions) => Pick<RackJob, 'work'>,
+): Promise<ExitCode> =>
   runOnRack(
     given,
     ports,
-    (options) =>
-      servingPlatform(
-        operate({
-          isFixed: () => true,
-          async steps(open) {
-            parseOverrides(options);
-            return unpreparedPlan(open);
-          },
-          async propose(open) {
-            ensureNoneJoins(open);
-            const planOf = await wholeInstall(open);
-            const overrides = parseOverrides(options);
-            return proposeInstall(open, { ...options, overrides, planOf, ...handedOff(open) });
-          },
-        }),
-      ),
+    (options) => servingPlatform(withVolumes(install(options), poolsOf(options))),
     given.discoveryTimeout,
   );
+
+const install = (options: UpOptions): RackJob =>
+  operate({
+    isFixed: () => true,
+    async steps(open) {
+      parseOverrides(options);
+      return unpreparedPlan(open);
+    },
+    async propose(open) {
+      ensureNoneJoins(open);
+      const planOf = await wholeInstall(open);
+      const overrides = parseOverrides(options);
+      return proposeInstall(open, { ...options, overrides, planOf, ...handedOff(open) });
+    },
+  });

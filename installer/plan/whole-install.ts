@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { isCozystack, layersWithoutVolumes, platformLayers, servedAt } from '../../cluster/index.ts';
 import type { Plan } from '../../core/plan/step.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { type InstallSite, installPlan } from './install-plan.ts';
 import { openSite } from './install-site.ts';
@@ -16,21 +17,31 @@ export async function wholeInstall({ options, ports, memory, run }: OpenRack): P
 
 const untilMoved = ', whose source is no longer served: name a lasting one as flux.source, and run this again';
 
+const namesDataDisks = ({ machines, classes = {} }: RackSpec): boolean =>
+  [...machines, ...Object.values(classes)].some(({ storage = [] }) => storage.length > 0);
+
+function layersThatWait({ memory, options }: Pick<OpenRack, 'memory' | 'options'>): number {
+  const layers = platformLayers(options.rackFile.spec);
+  return memory.hasVolumes() ? 0 : layers.length - layersWithoutVolumes(layers).length;
+}
+
+/** The platform needs volumes, none was seen to work so far, and the rack file has disks for them. */
+export const waitsForPools = (rack: Pick<OpenRack, 'memory' | 'options'>): boolean =>
+  namesDataDisks(rack.options.rackFile.spec) && layersThatWait(rack) > 0;
+
 /** How a whole install ends, and what to do next: a platform that waits for volumes goes on only with a pool for them. */
-export function handedOff({ accessFiles, memory, options }: Pick<OpenRack, 'accessFiles' | 'memory' | 'options'>) {
+export function handedOff(rack: Pick<OpenRack, 'accessFiles' | 'memory' | 'options'>) {
+  const { accessFiles, options } = rack;
   const { file, spec } = options.rackFile;
-  const hasDataDisks = [...spec.machines, ...Object.values(spec.classes ?? {})].some(
-    ({ storage = [] }) => storage.length > 0,
-  );
-  const layers = platformLayers(spec);
-  const open = memory.hasVolumes() ? 0 : layers.length - layersWithoutVolumes(layers).length;
-  const isWaiting = hasDataDisks && open > 0;
+  const open = layersThatWait(rack);
   // One of them is the gate itself.
   const lacking =
-    open > 0 && !hasDataDisks ? '; no disks for volumes' : open > 1 ? `; ${open} layers wait for volumes` : '';
+    open > 0 && !namesDataDisks(spec) ? '; no disks for volumes' : open > 1 ? `; ${open} layers wait for volumes` : '';
   return {
     done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : untilMoved}${lacking}`,
-    next: isWaiting ? `rackwright storage apply ${file}` : `kubectl --kubeconfig ${accessFiles.kubeconfig} get nodes`,
+    next: waitsForPools(rack)
+      ? `rackwright storage apply ${file}`
+      : `kubectl --kubeconfig ${accessFiles.kubeconfig} get nodes`,
   };
 }
 

@@ -1,5 +1,5 @@
 import type { ExitCode } from '../../../core/fault.ts';
-import type { Millis } from '../../../core/values/millis.ts';
+import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
 import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
@@ -25,13 +25,19 @@ export interface StorageApplyOptions extends RackOptions {
   readonly only: readonly string[];
   readonly approval: Approval;
   readonly answerTimeout: Millis;
+  /** Pools that are there take no disk, and give none back. */
+  readonly leavesPools?: true;
 }
 
 /** The pools of each machine, as the rack file names them. Never throws. */
 export const runStorageApply = (options: StorageApplyOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, storageApply);
 
-export const storageApply = ({ only, approval, answerTimeout }: StorageApplyOptions): RackJob =>
+/** What an install does of it: pools of empty disks, and a volume in them. A pool that is there stays as it is, whatever the rack file says. */
+export const firstPools = (options: RackOptions & Pick<StorageApplyOptions, 'approval'>): RackJob =>
+  storageApply({ ...options, only: [], answerTimeout: minutes(10), leavesPools: true });
+
+export const storageApply = ({ only, approval, answerTimeout, leavesPools }: StorageApplyOptions): RackJob =>
   operate({
     async steps({ memory, options }) {
       if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
@@ -61,7 +67,7 @@ export const storageApply = ({ only, approval, answerTimeout }: StorageApplyOpti
         }
       const pools = wanted.flatMap((one) => plannedPool(one, verdicts.get(one)));
       const pooled = wanted.filter((one) => verdicts.get(one)?.kind === 'made');
-      const changes = await proposeChanges(rack, agent, pooled, answerTimeout);
+      const changes = await proposeChanges(rack, agent, leavesPools ? [] : pooled, answerTimeout);
       if ('early' in changes) return changes;
       const fresh = pools.filter(({ disks }) => disks.length > 0);
       // Before there is a pool there is no volume whose way would change.

@@ -1,3 +1,4 @@
+import { firstPools } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { runUp } from '../../../installer/index.ts';
@@ -23,5 +24,6 @@ export const up = (path: string, flags: UpFlags, { world, typed }: Cli): Promise
         overrides: flags.override ?? [],
       },
       world,
+      firstPools,
     ),
   );

@@ -2,9 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { startLinstorController } from '../../lab/linstor/start-linstor.ts';
+import type { RackScenario } from '../../lab/scenario.ts';
 import { expectExit } from '../site/expect-exit.ts';
 import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { startSite } from '../site/start-site.ts';
+import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 
@@ -26,7 +29,43 @@ function withPlatform(text: string): string {
 }
 
 describe('rackwright up with a platform and without a repository', () => {
-  it('ends with nodes that have a network and every layer in its order, brings what is wished later, and serves a source without tags', async () => {
+  it.concurrent('goes on to pools of the disks for data and a volume that was read, also when it is killed on the way there', () => {
+    const storage: Readonly<Record<string, object>> = { 'node-1': [{ serial: 'S64GNE0T700211' }] };
+    const withDisks = (text: string) => {
+      const file = parse(text) as { machines: { name: string }[] };
+      return stringify({ ...file, machines: file.machines.map((one) => ({ ...one, storage: storage[one.name] })) });
+    };
+    const wish = {
+      change: (scenario: RackScenario) => resizeScenario(scenario, size),
+      changeFile: (text: string) =>
+        withDisks(withPlatform(resizeRackFile(text, size))).replaceAll('127.77.', '127.227.'),
+    };
+    return visitSite(227, wish, async (site) => {
+      await writeFile(join(site.folder, 'values.yaml'), '{}');
+      let linstor: Promise<void> | undefined;
+      const killed = await site.up(undefined, {
+        onEvent(event, _interrupt, kill) {
+          // The simulated Flux installs no chart.
+          if (event.type === 'step.done' && event.step === 'flux/controllers')
+            linstor = site.file('demo.kubeconfig').then(({ text }) => startLinstorController(text));
+          if (event.type === 'step.started' && event.step === 'pool/node-1') kill();
+        },
+      });
+      await linstor;
+      expectExit(killed, 'SIGKILL');
+      const up = await site.up();
+      expectExit(up, 0);
+      const done = up.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
+      expect(done).toEqual(expect.arrayContaining(['pool/node-1', 'volume/written', 'volume/read']));
+      expect(up.events.at(-1)).toMatchObject({
+        outcome: 'handed off to Flux',
+        next: expect.stringMatching(/^kubectl/),
+      });
+      expect((await site.up()).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
+    });
+  });
+
+  it.concurrent('ends with nodes that have a network and every layer in its order, brings what is wished later, and serves a source without tags', async () => {
     const site = await startSite({
       number: 226,
       speed: 20,

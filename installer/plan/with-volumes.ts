@@ -1,0 +1,27 @@
+import { platformLayers } from '../../cluster/index.ts';
+import type { RackJob } from '../../rack/run/run-on-rack.ts';
+import { outcomeOf } from '../../rack/run/run-outcome.ts';
+import { installPlatform } from '../steps/install-platform.ts';
+import { handedOff, waitsForPools } from './whole-install.ts';
+
+/**
+ * An install that goes on to the end of its platform: `pools` come when LINSTOR runs, with a plan and a question of their own, and then
+ * the layers that need volumes are waited for. Where no volume could be tried it says what still waits.
+ */
+export const withVolumes = (install: RackJob, pools: Pick<RackJob, 'work'>): RackJob => ({
+  ...install,
+  async work(rack) {
+    const installed = await install.work(rack);
+    const isThere = installed.kind === 'done' || (installed.kind === 'shown' && installed.steps === 0);
+    const { readOnly, rackFile } = rack.options;
+    // A dry run that has steps to show has no cluster yet that could be asked for its disks.
+    if (!isThere || !waitsForPools(rack)) return installed;
+    const pooled = await pools.work(rack);
+    if (readOnly || pooled.kind === 'failed' || pooled.kind === 'interrupted') return pooled;
+    const isFollowed = rack.memory.hasVolumes() && rackFile.spec.flux.source !== undefined;
+    const layers = isFollowed ? platformLayers(rackFile.spec) : [];
+    const waited = await rack.execute(installPlatform({ kube: rack.cluster.kube, layers, isFollowed, after: [] }));
+    const { done, next } = handedOff(rack);
+    return outcomeOf(waited) ?? { kind: 'done', what: done, next };
+  },
+});
