@@ -26,6 +26,7 @@ export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }:
   const gate: Gate = {
     id: 'api-survives',
     title: 'Another API server is ready while a control plane is down',
+    hint: 'It is a pod in kube-system, named for its control plane: kubectl describe pod tells why it is not ready.',
     async check(_found, signal) {
       const problems = await Promise.all(others.map((entry) => problemOf(entry, signal)));
       if (problems.includes(undefined)) return pass;

@@ -22,6 +22,7 @@ interface Found {
 export const bootEntryGate = (name: string): Gate<Found> => ({
   id: 'boot-entry',
   title: 'The next boot of a machine takes the system that runs',
+  hint: 'Talos forgets the system before once the machine is ready: rackwright describe machine says what it waits for.',
   isFinal: true,
   async check({ entries, isWritten }) {
     const { booted = '', next = '', fallback } = entries;

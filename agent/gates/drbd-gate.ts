@@ -40,6 +40,7 @@ export interface DrbdGate extends Pick<Allowances, 'offlineBecause'> {
 export const drbdGate = ({ name, kube, clock, offlineBecause }: DrbdGate): Gate<{ observation: TalosObservation }> => ({
   id: 'drbd',
   title: 'Current copies of all volumes are on other machines',
+  hint: 'rackwright storage status shows each copy, and how long a resync still takes.',
   isFinal: true,
   async check({ observation }, signal) {
     const told = await kube((client) => lookOn({ name, clock }, client, signal));

@@ -28,6 +28,7 @@ export function etcdHealthGate({ what, ask, clock }: EtcdHealth): Gate {
   return {
     id: 'etcd-health',
     title: 'all members of etcd are well',
+    hint: 'rackwright recover tells what ails a member, and what mends it.',
     async check(_found, signal) {
       const { members, problems } = await ask(signal);
       if (members.length > 0 && problems.length === 0) {

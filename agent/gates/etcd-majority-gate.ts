@@ -68,6 +68,7 @@ export interface EtcdMajority extends Pick<Allowances, 'outageBecause'> {
 export const etcdMajorityGate = ({ name, askEtcd, outageBecause }: EtcdMajority): Gate => ({
   id: 'etcd-majority',
   title: 'etcd keeps its majority while a control plane is down',
+  hint: 'rackwright recover tells what ails a member, and what mends it.',
   isFinal: true,
   async check(_found, signal) {
     const cluster = await askEtcd(signal);

@@ -10,8 +10,8 @@ import type { Allowances } from './allowances.ts';
 import { bootEntryGate } from './boot-entry-gate.ts';
 import { drbdGate } from './drbd-gate.ts';
 import { etcdMajorityGate } from './etcd-majority-gate.ts';
-import { neighboursGate } from './neighbours-gate.ts';
 import { oneControlPlaneGate } from './one-control-plane-gate.ts';
+import { neighboursGate } from './workloads/neighbours-gate.ts';
 
 export interface GoingDownSite extends Allowances {
   readonly spec: Pick<RackSpec, 'machines'>;

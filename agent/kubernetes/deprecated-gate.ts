@@ -53,6 +53,7 @@ export const deprecatedGate = (
 ): Gate => ({
   id: 'deprecated-apis',
   title: 'Nobody uses an API that the new release does not have',
+  hint: 'Every API server is asked what is in use: rackwright status tells which one is silent.',
   async check(_found, signal) {
     const uses = await usesOfRemoved(to, controlPlanes, cluster, signal);
     if (uses.length === 0) return pass;

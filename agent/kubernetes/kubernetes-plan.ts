@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { PartImages } from '../../talos/index.ts';
 import { backUpFirst } from '../backup/back-up-first.ts';
 import { etcdHealthGate } from '../gates/etcd-health.ts';
-import { neighboursGate } from '../gates/neighbours-gate.ts';
+import { neighboursGate } from '../gates/workloads/neighbours-gate.ts';
 import { settleUpgrade } from '../upgrade/machine/settle-upgrade.ts';
 import { soakFor, windowFor } from '../upgrade/systems/upgrade-plan.ts';
 import { bringManifests } from './bring-manifests.ts';

@@ -15,6 +15,7 @@ export const othersGate = (
 ): Gate => ({
   id: `other-${part}`,
   title: `${part} is ready on all other control planes`,
+  hint: 'It is a pod in kube-system, named for its control plane: kubectl describe pod tells why it is not ready.',
   async check(_found, signal) {
     const isReady = (entry: MachineSpec): Promise<boolean> => {
       if (part === 'kube-apiserver') return kubeAt(entry, (client) => client.readyz(signal));

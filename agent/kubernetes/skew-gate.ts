@@ -27,6 +27,7 @@ export const skewGate = (
 ): Gate => ({
   id: 'version-skew',
   title: 'The parts of Kubernetes stay as close to each other as they have to',
+  hint: 'rackwright diff shows the release of each part on each machine.',
   holdsLater: true,
   async check(_found, signal) {
     // An API server that does not come up with its new image is to be given another one.

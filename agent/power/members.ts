@@ -8,7 +8,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Allowances } from '../gates/allowances.ts';
 import { drbdGate } from '../gates/drbd-gate.ts';
 import { etcdMajorityGate } from '../gates/etcd-majority-gate.ts';
-import { neighboursGate } from '../gates/neighbours-gate.ts';
+import { neighboursGate } from '../gates/workloads/neighbours-gate.ts';
 
 /** A machine that the cluster counts on. */
 export interface Member {

@@ -17,7 +17,7 @@ import { readBootEntries } from '../../talos/index.ts';
 import { drainNode } from '../drain/drain-node.ts';
 import type { Allowances } from '../gates/allowances.ts';
 import { drbdGate } from '../gates/drbd-gate.ts';
-import { neighboursGate } from '../gates/neighbours-gate.ts';
+import { neighboursGate } from '../gates/workloads/neighbours-gate.ts';
 import { isKubernetesThere } from '../reset/without-kubernetes.ts';
 import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { giveBackCordons } from '../upgrade/give-back-cordons.ts';

@@ -4,7 +4,7 @@ import { backUpFirst } from '../backup/back-up-first.ts';
 import type { Difference } from '../diff/difference.ts';
 import { apiSurvivesGates } from '../gates/api-survives-gate.ts';
 import { goingDownGates } from '../gates/going-down-gates.ts';
-import { neighboursGate } from '../gates/neighbours-gate.ts';
+import { neighboursGate } from '../gates/workloads/neighbours-gate.ts';
 import { volumesAfterReturn } from '../storage/volumes-after-return.ts';
 import { uncordonAfterUpgrade } from '../upgrade/machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../upgrade/machine/empty-machine.ts';

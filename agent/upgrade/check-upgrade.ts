@@ -18,8 +18,8 @@ import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts
 import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
 import { apiSurvivesGates } from '../gates/api-survives-gate.ts';
-import { daemonSetsGate } from '../gates/daemon-sets-gate.ts';
 import { type GoingDown, type GoingDownSite, goingDownGates } from '../gates/going-down-gates.ts';
+import { emptyingGates } from '../gates/workloads/emptying-gates.ts';
 import { failedUpgradeGate } from './machine/failed-upgrade-gate.ts';
 import { machineWellGate } from './machine/machine-well-gate.ts';
 
@@ -94,7 +94,7 @@ async function askOne(
     ...goingDownGates(entry, site),
     ...apiSurvivesGates(entry, { spec, cluster: { talos } }),
     machineWellGate(entry, { spec, find }),
-    daemonSetsGate({ beside: [machine] }, kube),
+    ...emptyingGates([machine], kube),
     failedUpgradeGate(machine, { kube, isRetried: () => false }),
   ];
   return Promise.all(gates.map(async (gate) => ({ gate, machine, answer: await askGates([gate], found, signal) })));

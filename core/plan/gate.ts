@@ -25,6 +25,8 @@ export interface Gate<Found = unknown> {
   readonly id: string;
   /** What has to hold, in words and without the name of a machine: the plan shows it once for all steps that share it. */
   readonly title: string;
+  /** Where to look, or what to do, while it waits. What stops has the remedy of its fault. */
+  readonly hint?: string;
   /** No operator goes on against it, whatever the reason: data or the cluster itself would be at stake. */
   readonly isFinal?: true;
   /** Earlier steps of the same plan make it hold: what it answers before them says nothing, and is not shown. */

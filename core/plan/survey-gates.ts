@@ -18,14 +18,19 @@ export interface GateResult {
 }
 
 export interface Answered {
-  readonly gate: Pick<Gate, 'id' | 'title' | 'isFinal'>;
+  readonly gate: Pick<Gate, 'id' | 'title' | 'hint' | 'isFinal'>;
   readonly machine: string;
   readonly answer: GateAnswer;
 }
 
 /** Stands in for the gates of a machine that could not be read, so that its silence is not taken for their consent. */
 export const notAsked = (machine: string, thrown: unknown): Answered => ({
-  gate: { id: 'answers', title: 'The machine says what it runs', isFinal: true },
+  gate: {
+    id: 'answers',
+    title: 'The machine says what it runs',
+    hint: 'rackwright status tells who is silent, and what goes on from there.',
+    isFinal: true,
+  },
   machine,
   answer: wait(faultFrom(thrown).message),
 });
@@ -71,6 +76,7 @@ export const gather = (all: readonly Answered[]): readonly GateResult[] =>
         status: answer.kind,
         machines: [...new Set(alike.map(({ machine }) => machine))],
         isFinal: gate.isFinal === true,
+        ...(answer.kind === 'wait' && gate.hint !== undefined ? { hint: gate.hint } : {}),
         ...saidBy(answer),
       })),
     )

@@ -133,6 +133,7 @@ export function clusterClaim({
     gate: {
       id: 'cluster-claim',
       title: 'Nobody else changes this cluster',
+      hint: 'Ask whoever is named. The claim of a run that was killed ends by itself.',
       isFinal: true,
       async check(_found, signal) {
         const by = (await read(signal))?.spec?.holderIdentity;

@@ -2,7 +2,8 @@ import { isCordoned, type KubeClient, type KubeObject } from '../../../cluster/i
 import { defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { daemonSetsGate } from '../../gates/daemon-sets-gate.ts';
+import { daemonSetsGate } from '../../gates/workloads/daemon-sets-gate.ts';
+import { unmarkBegun } from './begun-mark.ts';
 
 /**
  * Tells our cordons from those of others, which stay. Not `talos.dev/cordoned`: Talos uncordons a node with that by itself as
@@ -82,6 +83,7 @@ export const failureOf = (node: KubeObject | undefined): string | undefined =>
 
 /** Fields that we gave before and give no more go away; those of others stay (server-side apply). */
 export async function uncordon(client: KubeClient, name: string, signal: AbortSignal): Promise<void> {
+  await unmarkBegun(client, name, signal);
   await client.apply(nodeNamed(name, {}), signal);
 }
 

@@ -1,8 +1,7 @@
 import type { Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { drainNode } from '../../drain/drain-node.ts';
-import { daemonSetsGate } from '../../gates/daemon-sets-gate.ts';
-import { neighboursGate } from '../../gates/neighbours-gate.ts';
+import { emptyingGates } from '../../gates/workloads/emptying-gates.ts';
 import { cordonForUpgrade } from './cordon-for-upgrade.ts';
 import type { SettleUpgrade } from './settle-upgrade.ts';
 
@@ -16,7 +15,7 @@ export function emptyMachine(
   after: readonly string[],
   beside: readonly string[] = [name],
 ): readonly Step[] {
-  const gates = [neighboursGate(beside, kube), daemonSetsGate({ beside }, kube)];
+  const gates = emptyingGates(beside, kube);
   const cordon = { ...cordonForUpgrade(name, kube, after), gates };
   return spec.machines.length === 1 ? [cordon] : [cordon, drainNode(name, kube, [cordon.id])];
 }

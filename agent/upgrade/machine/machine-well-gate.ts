@@ -10,6 +10,7 @@ export const machineWellGate = (
 ): Gate => ({
   id: 'machine-well',
   title: 'A machine is well before it is emptied',
+  hint: 'rackwright describe machine says what it waits for, and rackwright logs shows why.',
   async check(_found, signal) {
     const observation = await find(entry, signal);
     // Without a gateway it may be the upgrade that brings the probe by which Talos calls its network ready.

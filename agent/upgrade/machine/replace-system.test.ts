@@ -20,6 +20,7 @@ function stepFor(see: () => Partial<TalosObservation>) {
       after: [],
       gates: [],
       lastGates: [],
+      markBegun: async () => undefined,
       hasGoneBack: () => false,
       target: { version: 'v1.13.9', image: 'installer:v1.13.9' },
     },

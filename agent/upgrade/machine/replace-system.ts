@@ -29,6 +29,8 @@ export interface SystemToReplace {
 export interface ReplaceSystem extends WatchReturn {
   readonly after: readonly string[];
   readonly talos: ClusterAccess['talos'];
+  /** Tells other computers what the machine is, before anything is written. */
+  readonly markBegun: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
   readonly gates: readonly Gate<SystemToReplace>[];
   /** Asked once more between writing and booting: an installer takes its time. */
   readonly lastGates: readonly Gate<SystemToReplace>[];
@@ -42,7 +44,7 @@ export interface ReplaceSystem extends WatchReturn {
  * told by the boot entries. A machine that comes back with the old system stays as it is until somebody has looked.
  */
 export function replaceSystem(options: ReplaceSystem): Step {
-  const { entry, target, after, find, talos, gates, lastGates, hasGoneBack } = options;
+  const { entry, target, after, find, talos, gates, lastGates, hasGoneBack, markBegun } = options;
   const { name } = entry;
   const findTold = findReturning(options);
   return defineStep<SystemToReplace>({
@@ -74,6 +76,7 @@ export function replaceSystem(options: ReplaceSystem): Step {
     apply: (found, signal) =>
       talos(entry, async (client) => {
         const { observation, isWritten } = found;
+        await markBegun(observation, signal);
         const isWhole = !hasLifecycle(observation.version);
         if (!isWritten && !isWhole) {
           await client.lifecycleUpgrade({ image: target.image, from: 'system' }, { signal });

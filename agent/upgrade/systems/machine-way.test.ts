@@ -93,6 +93,7 @@ describe('the way of a machine', () => {
     const kube = {
       list: async () => (isBlind ? [{ metadata: { name: 'linstor-controller' } }] : []),
       askService: async () => [],
+      get: async () => undefined,
     };
     const { step } = wayFor(() => ({}), {
       cluster: {

@@ -8,6 +8,7 @@ import { apiSurvivesGates } from '../../gates/api-survives-gate.ts';
 import { bootEntryGate } from '../../gates/boot-entry-gate.ts';
 import { goingDownGates } from '../../gates/going-down-gates.ts';
 import { volumesAfterReturn } from '../../storage/volumes-after-return.ts';
+import { markBegun } from '../machine/begun-mark.ts';
 import { cordonStepId, uncordonAfterUpgrade } from '../machine/cordon-for-upgrade.ts';
 import { emptyMachine } from '../machine/empty-machine.ts';
 import { failedUpgradeGate } from '../machine/failed-upgrade-gate.ts';
@@ -42,7 +43,10 @@ export function wayOf(
     .map((step) => (step.id === cordonStepId(name) ? behind(machineWellGate(entry, site), step) : step))
     .map(unlessThere);
   const empty = emptied.slice(-1).map(({ id }) => id);
-  const replace = replaceSystem({ ...site, entry, talos, gates, lastGates, after: empty });
+  const replace = replaceSystem({
+    ...{ ...site, entry, talos, gates, lastGates, after: empty },
+    markBegun: (observation, signal) => kube((client) => markBegun(client, name, observation, signal)),
+  });
   const onNewSystem = { ...site, find: findOnNewSystem({ ...site, entry }, site.isBegun) };
   const mend = mendFor(entry, onNewSystem, [replace.id]);
   const settle = settleUpgrade({ ...onNewSystem, entry, after: [mend.id] });

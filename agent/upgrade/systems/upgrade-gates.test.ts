@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../cluster/index.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
-import { askGates } from '../../../core/plan/gate.ts';
+import { askGates, wait } from '../../../core/plan/gate.ts';
+import { gather } from '../../../core/plan/survey-gates.ts';
 import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { clusterClaim } from '../../../rack/access/cluster-claim.ts';
@@ -150,6 +151,13 @@ describe('the gates before a machine goes down', () => {
 
   it.each(complaints)('answer $complaint', async ({ gates, when }) => {
     expect((await objections(when)).filter((id) => gates.includes(id))).not.toEqual([]);
+  });
+
+  it('each say where to look while they wait', () => {
+    const isNotAsked = () => Promise.reject(new Error('is not asked'));
+    const gates = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked });
+    const answers = gates.map((gate) => ({ gate, machine: 'cp-1', answer: wait('not yet') }));
+    expect(gather(answers).filter(({ hint }) => hint === undefined)).toEqual([]);
   });
 
   it('each answer a complaint: whoever adds one says which', () => {

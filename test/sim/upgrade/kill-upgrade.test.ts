@@ -37,7 +37,8 @@ async function endState(site: Site) {
   return {
     upgrades: Object.fromEntries(names.map((name) => [name, machines.get(name)?.upgrades])),
     members: etcdMembers.map(({ hostname, isLearner }) => `${hostname}${isLearner ? '?' : ''}`).toSorted(),
-    marked: nodes.filter(({ metadata }) => JSON.stringify(metadata.annotations ?? {}).includes('cordoned-for')).length,
+    marked: nodes.filter(({ metadata }) => JSON.stringify(metadata.annotations ?? {}).includes('rackwright.dev/'))
+      .length,
     settled: (await site.journal())
       .flatMap(({ record: { type, step = '' } }) =>
         type === 'step.confirmed' && step.startsWith('settle/') ? [step] : [],

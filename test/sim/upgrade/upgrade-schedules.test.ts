@@ -108,7 +108,7 @@ async function keepPodOn(site: Site, node: string): Promise<void> {
 }
 
 /** Gives how often each machine had a system written. */
-async function live(schedule: Schedule): Promise<Readonly<Record<string, number>>> {
+async function live(schedule: Schedule, number: number): Promise<Readonly<Record<string, number>>> {
   const { faults, stuckOn, isTwo, kills } = schedule;
   const wish = {
     change: (scenario: Parameters<typeof resizeScenario>[0]) => {
@@ -119,7 +119,7 @@ async function live(schedule: Schedule): Promise<Readonly<Record<string, number>
     changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   };
   const written: Record<string, number> = {};
-  await visitSite([242, 243, 244, 249][life++ % 4]!, wish, async (site) => {
+  await visitSite(number, wish, async (site) => {
     expectExit(await site.up(), 0);
     await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
     if (stuckOn !== undefined) await keepPodOn(site, stuckOn);
@@ -178,21 +178,21 @@ describe('an upgrade takes no second control plane down, and installs nothing tw
     async ({ what: _, ...schedule }) => {
       // It has come as far as its fault.
       const struck = Object.fromEntries((schedule.faults ?? []).map((one) => [one.machine, 1]));
-      expect(await live({ ...nothing, ...schedule })).toMatchObject(struck);
+      expect(await live({ ...nothing, ...schedule }, [242, 243, 244, 249][life++]!)).toMatchObject(struck);
     },
     timeout,
   );
 
   // A seed of its own makes every run of the suite the same; another one may be given to look further.
   if (isWhole)
-    it(
-      'whatever goes wrong',
-      () =>
+    it.concurrent.each([250, 251, 252, 253])(
+      'whatever goes wrong at site %i',
+      (number) =>
         fc.assert(
           fc.asyncProperty(schedules, async (schedule) => {
-            await live(schedule);
+            await live(schedule, number);
           }),
-          { seed: 20_260_102, numRuns: 30 },
+          { seed: 20_260_102 + number, numRuns: 8 },
         ),
       timeout * 10,
     );

@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { connectKube } from '../../../cluster/index.ts';
 import type { StampedEvent } from '../../../core/event.ts';
+import { minutes } from '../../../core/values/millis.ts';
 import type { RackScenario } from '../../lab/scenario.ts';
 import { linstorAnswer } from '../../recorded/recorded-storage.ts';
 import { expectExit } from '../site/expect-exit.ts';
 import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { secondComputerWithKeys } from '../site/second-computer.ts';
 import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 import { withFault } from '../site/visit-site.ts';
 
@@ -89,6 +91,24 @@ describe('rackwright upgrade', () => {
           (one, name) => withFault(name, { kind: 'upgrade-panics', times: 1 })(one),
           scenario,
         ),
+    ));
+
+  it.concurrent('does not upgrade it from another computer either, although whoever began was killed before it fell back', () =>
+    at(
+      { controlPlanes: 1, workers: 1 },
+      async (site) => {
+        const second = await secondComputerWithKeys(site);
+        const upgrades = () => site.rack.statistics().machines.get('node-1')?.upgrades.length;
+        const wishes = ['--machine', 'node-1', '--yes'];
+        const first = await site.run(['upgrade', 'rack.yaml', ...wishes], {
+          onEvent: ({ type }, _interrupt, kill) => (type === 'step.waiting' && upgrades() === 1 ? kill() : undefined),
+        });
+        expectExit(first, 'SIGKILL');
+        await site.clock.sleep(minutes(2));
+        expectExit(await site.run(['upgrade', ...second, ...wishes]), 7, 'agent/upgrade-failed-elsewhere');
+        expect(upgrades()).toBe(1);
+      },
+      withFault('node-1', { kind: 'upgrade-panics', times: 1 }),
     ));
 
   it.concurrent('goes on after a SIGKILL wherever it was: each machine boots its new system once, and no cordon is left', () =>

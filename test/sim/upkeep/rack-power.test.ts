@@ -13,7 +13,7 @@ const doneOf = ({ events }: SiteRun, kind: string) =>
     event.type === 'step.done' && event.step.startsWith(`${kind}/`) ? [event.step.slice(kind.length + 1)] : [],
   );
 
-it('a whole rack is backed up, goes off with its control planes last, and comes back with them first; two of them that lose their power are switched on, not given up', () =>
+it('a whole rack is backed up, goes off with its control planes last, and comes back with them first; two of them that lose their power are switched on, not given up, wherever that is killed', () =>
   visitSite(
     229,
     {
@@ -49,9 +49,12 @@ it('a whole rack is backed up, goes off with its control planes last, and comes 
       const memberIds = () => site.rack.statistics().etcdMembers.map(({ memberId }) => memberId);
       const before = memberIds();
       for (const name of ['cp-2', 'cp-3']) await site.rack.machine(name).powerOff();
-      const back = await site.run(['recover', '--yes']);
-      expectExit(back, 0);
-      expect([doneOf(back, 'votes-again').toSorted(), memberIds()]).toEqual([['cp-2', 'cp-3'], before]);
+      const runs: SiteRun[] = [];
+      do runs.push(await site.run(['recover', '--yes'], { killAfter: 1, countsNews: true }));
+      while (runs.at(-1)?.signal === 'SIGKILL');
+      expectExit(runs.at(-1)!, 0);
+      expect(runs.length).toBeGreaterThan(2);
+      expect(memberIds()).toEqual(before);
       expect(names.filter((name) => site.rack.machine(name).isOn)).toEqual(names);
     },
   ));

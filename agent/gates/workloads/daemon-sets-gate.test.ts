@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { KubeClient } from '../../cluster/index.ts';
-import { pass, wait } from '../../core/plan/gate.ts';
+import type { KubeClient } from '../../../cluster/index.ts';
+import { pass, wait } from '../../../core/plan/gate.ts';
 import { daemonSetsGate } from './daemon-sets-gate.ts';
 
 const ready = (status: string) => ({ conditions: [{ type: 'Ready', status }] });

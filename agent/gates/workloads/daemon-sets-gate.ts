@@ -1,7 +1,7 @@
-import { dig, digList, isCordoned, type KubeObject, nodeReadiness } from '../../cluster/index.ts';
-import { type Gate, type GateAnswer, pass, wait } from '../../core/plan/gate.ts';
-import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { ownersOf, type Pod, podName } from '../drain/pod.ts';
+import { dig, digList, isCordoned, type KubeObject, nodeReadiness } from '../../../cluster/index.ts';
+import { type Gate, type GateAnswer, pass, wait } from '../../../core/plan/gate.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { ownersOf, type Pod, podName } from '../../drain/pod.ts';
 import { filterOnce } from './filter-once.ts';
 
 const isMissed = (pod: Pod): boolean =>
@@ -32,6 +32,7 @@ export const daemonSetsGate = (
 ): Gate => ({
   id: 'daemon-sets',
   title: 'Pods of DaemonSets are ready wherever other pods are to go',
+  hint: 'kubectl describe pod tells why that one is not ready.',
   check: (_found, signal) =>
     kube(async (client) => {
       const isOwn = 'on' in where;

@@ -1,6 +1,6 @@
-import { type KubeObject, nodeReadiness } from '../../cluster/index.ts';
-import { type Gate, pass, wait } from '../../core/plan/gate.ts';
-import type { UseKube } from '../../rack/access/cluster-access.ts';
+import { type KubeObject, nodeReadiness } from '../../../cluster/index.ts';
+import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { filterOnce } from './filter-once.ts';
 
 const notReady = filterOnce((node: KubeObject) => nodeReadiness(node).kind !== 'ready');
@@ -20,6 +20,7 @@ export function reasonToStay(nodes: readonly KubeObject[], going: readonly strin
 export const neighboursGate = (going: readonly string[], kube: UseKube): Gate => ({
   id: 'neighbours',
   title: 'All other nodes are Ready',
+  hint: 'If that node does not come back by itself, rackwright recover tells why, and what brings it back.',
   check: (_found, signal) =>
     kube(async (client) => {
       const reason = reasonToStay(await client.list('v1', 'Node', undefined, signal), going);
