@@ -88,6 +88,15 @@ describe('drainNode', () => {
     });
   });
 
+  it('asks for that pod again when its budget has changed, and not before: each try is a record of the journal', async () => {
+    const others = { PodDisruptionBudget: [budget('db')] };
+    const { apply, check } = site([database], ['db-0'], others);
+    await apply().catch(() => undefined);
+    expect(await check()).toMatchObject({ kind: 'blocked', reason: expect.stringContaining('budget default/db') });
+    others.PodDisruptionBudget[0]!.status.disruptionsAllowed = 1;
+    expect((await check()).kind).toBe('todo');
+  });
+
   it('does not wait for a pod with two budgets, which Kubernetes never evicts', async () => {
     const { apply } = site([database], ['db-0'], { PodDisruptionBudget: [budget('db'), budget('all')] });
     await expect(apply()).rejects.toMatchObject({ code: 'agent/too-many-budgets', exitCode: 3 });

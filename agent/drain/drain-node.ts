@@ -33,6 +33,10 @@ export const drainStepId = (name: string) => `drain/${name}`;
 export function drainNode(name: string, kube: UseKube, after: readonly string[]): Step {
   const podsOn = async (client: KubeClient, signal: AbortSignal) =>
     ((await client.podsOn(name, signal)) as readonly Pod[]).filter((pod) => mustLeave(pod, name));
+  const budgetsOf = async (client: KubeClient, signal: AbortSignal) =>
+    (await client.list('policy/v1', 'PodDisruptionBudget', undefined, signal)) as readonly Budget[];
+  /** Asking again before anything has changed gets the same answer, and costs a record of the journal each time. */
+  let refusal: string | undefined;
   return {
     id: drainStepId(name),
     title: `Pods leave ${name}`,
@@ -48,12 +52,17 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
         }
         const staying = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
         if (staying.length === 0) return blocked(`waits for ${pods.map(podName).join(', ')} to end`);
+        if (refusal !== undefined) {
+          const budgets = await budgetsOf(client, signal);
+          if (standOf(staying, budgets) === refusal) return blocked(holdsOf(staying, budgets).join('; '));
+        }
         return todo(`${staying.map(podName).join(', ')} are on it`);
       }),
     apply: (_found, signal) =>
       kube(async (client) => {
         // One after another: each eviction counts against the same disruption budgets. One that a budget holds back for now must
         // not hold back the others.
+        refusal = undefined;
         const refused: { readonly pod: Pod; readonly why: unknown }[] = [];
         for (const pod of await podsOn(client, signal)) {
           const { metadata } = pod;
@@ -63,16 +72,25 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
         }
         const [first] = refused;
         if (first === undefined) return;
-        const budgets = (await client.list('policy/v1', 'PodDisruptionBudget', undefined, signal)) as readonly Budget[];
+        const budgets = await budgetsOf(client, signal);
         for (const { pod } of refused) {
           const several = budgets.filter((budget) => covers(budget, pod)).map(podName);
           if (several.length > 1) throw tooManyBudgets({ pod: podName(pod), budgets: several });
         }
-        const holds = refused.flatMap(({ pod }) => holding(budgets, pod).map((budget) => describeHold(budget, pod)));
+        const pods = refused.map(({ pod }) => pod);
+        if (pods.every((pod) => holding(budgets, pod).length > 0)) refusal = standOf(pods, budgets);
+        const holds = holdsOf(pods, budgets);
         throw holds.length === 0 ? faultFrom(first.why) : held({ holds }, { cause: first.why });
       }),
   };
 }
+
+const holdsOf = (pods: readonly Pod[], budgets: readonly Budget[]): readonly string[] =>
+  pods.flatMap((pod) => holding(budgets, pod).map((budget) => describeHold(budget, pod)));
+
+/** All by which an API server decides whether these pods may go. */
+const standOf = (pods: readonly Pod[], budgets: readonly Budget[]): string =>
+  JSON.stringify(pods.map((pod) => [pod, budgets.filter((budget) => covers(budget, pod))]));
 
 /** What is still attached for pods that have left; what DaemonSets use stays. */
 export async function volumesInUse(client: KubeClient, name: string, signal: AbortSignal): Promise<readonly string[]> {

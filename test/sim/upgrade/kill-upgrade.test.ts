@@ -54,8 +54,8 @@ function whenWritten(site: Site, tell: () => void): void {
     for (const { install } of site.rack.machine(name).disks) if (install !== undefined) install.boot.onWritten = tell;
 }
 
-/** One life is dozens of starts of the command. */
-const timeout = 1_800_000;
+/** One life is dozens of starts of the command, or with a kill behind every record more than a hundred. */
+const timeout = isWhole ? 5_400_000 : 1_800_000;
 
 describe('rackwright upgrade, killed behind records of its journal and whenever a machine has its new system', () => {
   it.concurrent.each(ways)(

@@ -133,9 +133,9 @@ async function live(schedule: Schedule, number: number): Promise<Readonly<Record
       await hanging.powerOff();
       hanging.powerOn();
     }
-    // Whatever came out of it, he says the same again.
-    for (const killAfter of [...kills.slice(1), undefined])
-      runs.push(await runOnce(site, ['rack.yaml'], schedule, killAfter));
+    // Whatever came out of it, he says the same again; at last with a clock that is right, which a run may have stopped for.
+    for (const killAfter of kills.slice(1)) runs.push(await runOnce(site, ['rack.yaml'], schedule, killAfter));
+    runs.push(await runOnce(site, ['rack.yaml'], { ...schedule, leap: undefined }));
     await check(site, schedule, runs);
     for (const [name, { upgrades }] of site.rack.statistics().machines) written[name] = upgrades.length;
   });
