@@ -92,7 +92,10 @@ describe('drainNode', () => {
     const others = { PodDisruptionBudget: [budget('db')] };
     const { apply, check } = site([database], ['db-0'], others);
     await apply().catch(() => undefined);
-    expect(await check()).toMatchObject({ kind: 'blocked', reason: expect.stringContaining('budget default/db') });
+    expect(await check()).toMatchObject({
+      kind: 'blocked',
+      reason: expect.stringContaining('budget default/db') as string,
+    });
     others.PodDisruptionBudget[0]!.status.disruptionsAllowed = 1;
     expect((await check()).kind).toBe('todo');
   });

@@ -19,18 +19,20 @@ const partsOf: Readonly<Partial<Record<PageName, readonly Part[]>>> = {
 /** The title of every page counts the troubles; while nobody looks at them they are asked for this much less often. */
 const seldom = 3;
 
+type OnChange = (changed: Partial<RackFacts>) => void;
+
 /** Keeps what is known of the chosen rack as fresh as the page that is looked at needs it. Asks, and never writes. */
 export class FactsKeeper {
   facts: RackFacts;
   readonly #world: World;
-  readonly #onChange: () => void;
+  readonly #onChange: OnChange;
   #chosen: Chosen = {};
   #following = new AbortController();
   #kernel: { readonly machine: string; readonly following: AbortController } | undefined;
   /** When each part was answered last, by the steady clock; for ever in the future while it is asked. */
   readonly #answered = new Map<Part, number>();
 
-  constructor(world: World, fixed: Pick<RackFacts, 'interfaces' | 'isReadOnly'>, onChange: () => void) {
+  constructor(world: World, fixed: Pick<RackFacts, 'interfaces' | 'isReadOnly'>, onChange: OnChange) {
     this.#world = world;
     this.#onChange = onChange;
     this.facts = { ...noFacts, ...fixed };
@@ -50,7 +52,7 @@ export class FactsKeeper {
       ...(rackFile === undefined ? {} : { rackFile }),
       ...(state === undefined ? {} : { state }),
     };
-    this.#onChange();
+    this.#onChange(this.facts);
     this.#answered.clear();
     // A log that cannot be read shows no run, and all else goes on.
     this.#follow(chosen, this.#following.signal).catch(() => undefined);
@@ -126,6 +128,6 @@ export class FactsKeeper {
 
   #change(next: Partial<RackFacts>): void {
     this.facts = { ...this.facts, ...next };
-    this.#onChange();
+    this.#onChange(next);
   }
 }

@@ -46,8 +46,11 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
   let isDirty = true;
   const network = world.network.interfaces().filter(({ ipv4 }) => ipv4.length > 0);
   const interfaces = network.map(({ name }) => name);
-  const keeper = new FactsKeeper(world, { interfaces, isReadOnly }, () => {
-    isDirty = true;
+  let pressedAt = Number.NEGATIVE_INFINITY;
+  const keeper = new FactsKeeper(world, { interfaces, isReadOnly }, ({ run, ...answers }) => {
+    // While somebody types, each key brings the news of a run along; a frame of their own would stand in the way of the next key.
+    const isBrought = run !== undefined && Object.keys(answers).length === 0;
+    if (!isBrought || clock.monotonic() - pressedAt >= oldestFrame) isDirty = true;
   });
   keeper.choose(chosen);
   let browser = openBrowser(page);
@@ -72,6 +75,7 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
         rowsOnPage: terminal.rowsOnPage(),
       });
       browser = pressed.browser;
+      pressedAt = clock.monotonic();
       if (pressed.deed !== undefined) deeds.push(pressed.deed);
       redraw();
     },

@@ -7,7 +7,7 @@ import { gunzip } from 'node:zlib';
 /** One request and its whole answer, which an API server packs when it is large. Rejects when the connection ends before the answer does. */
 export async function askOverHttps(
   url: string,
-  options: RequestOptions & { readonly headers: Readonly<Record<string, string>> },
+  options: Omit<RequestOptions, 'headers'> & { readonly headers: Readonly<Record<string, string>> },
   body: string | undefined,
 ): Promise<{ readonly code: number; readonly body: string }> {
   const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };

@@ -4,7 +4,7 @@ import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { askOverHttps } from './ask-over-https.ts';
 import { execInPod, type PodCommand } from './exec-in-pod.ts';
 import { type Asked, faultOfAnswer, faultOfSilence } from './kube-faults.ts';
-import type { KubeConfig } from './kube-library.ts';
+import type { Exec, KubeConfig } from './kube-library.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'PATCH' | 'POST' | 'PUT' | 'DELETE';
@@ -100,7 +100,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
       inTime(
         { ...command, what: `run a program in Pod ${command.namespace}/${command.pod}` },
         signal,
-        ({ library, config }, ended) => execInPod(new library.Exec(config), command, ended),
+        ({ exec }, ended) => execInPod(exec, command, ended),
       ),
     async send(request, signal) {
       const { code, body } = await transport.exchange(request, signal);
@@ -128,7 +128,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
 export const isSuccess = (code: number): boolean => code >= 200 && code <= 299;
 
 interface Opened {
-  readonly library: typeof import('./kube-library.ts');
+  readonly exec: Exec;
   readonly config: KubeConfig;
   readonly server: string;
 }
@@ -146,7 +146,7 @@ async function open(text: string, at: string | undefined): Promise<Opened> {
   if (server === undefined) throw badKubeconfig({ why: 'its current context names no cluster' });
   if (!server.startsWith('https://')) throw badKubeconfig({ why: `${server} is not an https address` });
   if (config.getCurrentUser() === null) throw badKubeconfig({ why: 'its current context names no user' });
-  return { library, config, server: server.replace(/\/+$/, '') };
+  return { exec: new library.Exec(config), config, server: server.replace(/\/+$/, '') };
 }
 
 function parseStatus(body: string): unknown {

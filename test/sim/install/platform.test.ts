@@ -59,7 +59,7 @@ describe('rackwright up with a platform and without a repository', () => {
       expect(done).toEqual(expect.arrayContaining(['pool/node-1', 'volume/written', 'volume/read']));
       expect(up.events.at(-1)).toMatchObject({
         outcome: 'handed off to Flux',
-        next: expect.stringMatching(/^kubectl/),
+        next: expect.stringMatching(/^kubectl/) as string,
       });
       expect((await site.up()).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
     });
