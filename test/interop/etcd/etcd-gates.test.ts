@@ -69,7 +69,8 @@ describe('three real members of etcd', () => {
     const { etcdctl } = memberOf('cp-1');
     const said = await etcdctl('member', 'add', 'cp-4', '--learner', `--peer-urls=${await freeUrl(address)}`);
     expect(await judge()).toEqual(names.map(() => expect.stringMatching(/ is still joining etcd$/) as string));
-    await etcdctl('member', 'remove', /Member (\w+) added/.exec(said)?.[1] ?? '');
+    // It pads an id to sixteen places with spaces.
+    await etcdctl('member', 'remove', /Member +(\w+) added/.exec(said)?.[1] ?? '');
     expect(await judge()).toEqual(['may go', 'may go', 'may go']);
   });
 
