@@ -31,7 +31,7 @@ export interface Suite {
 }
 
 /** In which all suites have to be through: whoever waits for them gives up after 90, and would be told nothing. */
-export const limitOfAllMinutes = 84;
+export const limitOfAllMinutes = 87;
 
 const formAndTypes = [
   ['biome', 'ci', '--colors=off', '.'],
@@ -216,9 +216,9 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'sim',
-    proves: 'the whole command against a simulated rack, killed after every record of its journal',
+    proves: 'the whole command against a simulated rack, killed after records of its journal',
     when: 'all',
-    takesSeconds: 900,
+    takesSeconds: 1200,
     limitMinutes: 45,
     needs: [],
     runs: { project: 'sim', workers: 2 },

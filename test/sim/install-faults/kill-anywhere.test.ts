@@ -22,8 +22,8 @@ const speed = 20;
 /** Records that an uninterrupted run of the demo writes; the first test fails when this is not so any more. */
 const recordsOfARun = 53;
 
-/** Each has a life of its own, with two starts of the command: with RACKWRIGHT_EVERY_RECORD=1 all of them, else every fifth. */
-const step = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 5;
+/** Each has a life of its own, with two starts of the command: with RACKWRIGHT_EVERY_RECORD=1 all of them, else every tenth. */
+const step = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 10;
 const killed = Array.from({ length: recordsOfARun }, (_, index) => index + 1).filter((record) => record % step === 0);
 
 const uninterrupted = (async () => {

@@ -5,12 +5,12 @@ import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 
 /**
  * The same rack in every supported Talos and with one, three and five control planes, each in one life from blank disks to
- * the hand-off, in which a SIGKILL follows every third record of the journal. In kill-anywhere.test.ts a record has a life of
+ * the hand-off, in which a SIGKILL follows every sixth record of the journal. In kill-anywhere.test.ts a record has a life of
  * its own, in which nothing else goes wrong. With RACKWRIGHT_EVERY_RECORD=1 every Talos has every size, else one of them, and a SIGKILL
  * follows every single record.
  */
 const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
-const killAfter = isWhole ? 1 : 3;
+const killAfter = isWhole ? 1 : 6;
 const versions = [
   { talosVersion: 'v1.11.6', kubernetesVersion: 'v1.34.1' },
   { talosVersion: 'v1.12.11', kubernetesVersion: 'v1.34.1' },

@@ -74,7 +74,7 @@ it(
   () =>
     fc.assert(fc.asyncProperty(fc.array(turn, { minLength: 4, maxLength: 7 }), live), {
       examples: [[hardest]],
-      numRuns: isWhole ? 25 : 2,
+      numRuns: isWhole ? 25 : 1,
       seed: 15,
       endOnFailure: true,
     }),

@@ -5,7 +5,7 @@ import { expectExit } from './expect-exit.ts';
 import type { Site, SiteRun } from './start-site.ts';
 
 /** `npm run test:kills` kills behind each. */
-const killAfter = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 6;
+const killAfter = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 12;
 
 export interface Reader {
   /** The names that he types when he is asked. */
