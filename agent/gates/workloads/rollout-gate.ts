@@ -3,7 +3,7 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 
 /** helm-controller keeps `Ready` at `Unknown` while an action of Helm runs. One that has failed is `False`, and no reason to keep a machine. */
-const isRolledOut = (release: KubeObject): boolean =>
+const isRollingOut = (release: KubeObject): boolean =>
   digList(release, 'status', 'conditions').some(
     (one) =>
       digText(one, 'type') === 'Ready' &&
@@ -19,7 +19,7 @@ export const rolloutGate = (kube: UseKube): Gate => ({
   check: (_found, signal) =>
     kube(async (client) => {
       const releases = await client.list('helm.toolkit.fluxcd.io/v2', 'HelmRelease', undefined, signal);
-      const names = releases.filter(isRolledOut).map(({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`);
+      const names = releases.filter(isRollingOut).map(({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`);
       return names.length === 0 ? pass : wait(`Flux is rolling out ${names.join(', ')}`);
     }),
 });
