@@ -1,31 +1,39 @@
-import { mayImport, rooms } from './rooms.mjs';
+import { agentOrder, layers, mayImport } from './layers.mjs';
 
-const unitTest = '\\.test\\.tsx?$';
+const unitTest = '\\.(test|fixture)\\.tsx?$';
 
-const arrows = Object.entries(mayImport).map(([room, allowed]) => ({
-  name: `${room}-imports-only-${allowed.join('-') || 'itself'}`,
+const layerRules = Object.entries(mayImport).map(([layer, allowed]) => ({
+  name: `${layer}-imports-only-${allowed.join('-') || 'itself'}`,
   severity: 'error',
-  // The demo is no part of the product: it stands beside it and plays the rack.
-  from: { path: `^${room}/`, pathNot: [unitTest, '^bin/demo\\.ts$'] },
-  to: { path: `^(${rooms.filter((other) => other !== room && !allowed.includes(other)).join('|')})/` },
+  from: { path: `^${layer}/`, pathNot: unitTest },
+  to: { path: `^(${layers.filter((other) => other !== layer && !allowed.includes(other)).join('|')})/` },
+}));
+
+const agentRules = agentOrder.slice(0, -1).map((folder, index) => ({
+  name: `agent-${folder}-imports-only-earlier-folders`,
+  severity: 'error',
+  from: { path: `^agent/${folder}/`, pathNot: unitTest },
+  to: { path: `^agent/(${agentOrder.slice(index + 1).join('|')})/` },
 }));
 
 const onlyIn = (name, packages, places) => ({
   name,
   severity: 'error',
-  from: { path: `^(${rooms.join('|')})/`, pathNot: [`^(${places.join('|')})(/|$)`, '^test/', unitTest] },
+  from: { path: `^(${layers.join('|')})/`, pathNot: [`^(${places.join('|')})(/|$)`, '^(test|simulator)/', unitTest] },
   to: { path: packages },
 });
 
 export default {
   forbidden: [
-    ...arrows,
+    ...layerRules,
+    ...agentRules,
     onlyIn('ink-and-react-only-in-ui', 'node_modules/(ink|react|@inkjs)/', ['ui']),
     onlyIn('grpc-only-in-talos', 'node_modules/@grpc/', ['talos']),
     onlyIn('kubernetes-client-only-in-cluster', 'node_modules/@kubernetes/', ['cluster']),
-    onlyIn('sockets-files-and-processes-only-in-platform', '^(node:)?(dgram|fs|fs/promises|child_process)$', [
-      'bin/platform',
+    onlyIn('sockets-files-and-processes-only-in-adapters', '^(node:)?(dgram|fs|fs/promises|child_process)$', [
+      'bin/adapters',
       'bin/demo.ts',
+      'bin/demo',
     ]),
     { name: 'no-cycles', severity: 'error', from: { pathNot: '^talos/gen/' }, to: { circular: true } },
     {

@@ -17,7 +17,7 @@ export default defineConfig({
   test: {
     retry: 0,
     projects: [
-      suite('unit', ['!(test|dist|node_modules)/**/*.test.{ts,tsx}', 'test/lab/**/*.test.ts'], 30_000),
+      suite('unit', ['!(test|dist|node_modules)/**/*.test.{ts,tsx}'], 30_000),
       onRacks(suite('sim', ['test/sim/**/*.test.ts'], 600_000)),
       onRacks(suite('attack', ['test/attack/**/*.test.ts'], 300_000)),
       suite('interop', ['test/interop/**/*.test.ts'], 60_000),

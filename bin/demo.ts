@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { demoScenario } from '../test/lab/demo-rack.ts';
-import { startLinstor } from '../test/lab/linstor/start-linstor.ts';
-import { renderDemoRackFile } from '../test/lab/render-demo-rack-file.ts';
-import { type SimRack, startRack } from '../test/lab/sim-rack.ts';
-import { shareTime } from '../test/lab/time/shared-time.ts';
-import { resizeRackFile, resizeScenario } from '../test/sim/site/resize-rack.ts';
+import { demoScenario } from '../simulator/demo-rack.ts';
+import { startLinstor } from '../simulator/linstor/start-linstor.ts';
+import { renderDemoRackFile } from '../simulator/render-demo-rack-file.ts';
+import { resizeRackFile, resizeScenario } from '../simulator/resize-rack.ts';
+import { type SimRack, startRack } from '../simulator/sim-rack.ts';
+import { shareTime } from '../simulator/time/shared-time.ts';
 
 /**
  * `npm run demo`: writes a rack file, switches a simulated rack on, and runs the very command that an operator runs, in
@@ -101,7 +101,7 @@ async function runUpgrade(): Promise<number> {
 
 async function writeRackFile(talosVersion: string, pooled: readonly string[] = []): Promise<void> {
   await writeFile(join(folder, 'talos.efi'), Buffer.alloc(4_000_000, 'a stand-in for a Talos UKI '));
-  const fluxManifestPath = resolve(here, '../../test/lab/flux-install.yaml');
+  const fluxManifestPath = resolve(here, '../../simulator/flux-install.yaml');
   const text = renderDemoRackFile({ ukiPath: 'talos.efi', fluxManifestPath, ports, talosVersion, pooled });
   await writeFile(join(folder, 'rack.yaml'), time === undefined ? text : resizeRackFile(text, upgraded));
 }
@@ -112,8 +112,8 @@ async function run(argv: readonly string[]): Promise<number> {
   const clock = argv[0] === 'up' ? ['--override', 'own-clock=the rack is simulated on this computer'] : [];
   const program =
     time === undefined
-      ? ['--import', join(here, 'end-with-demo.js'), join(here, 'rackwright.js')]
-      : [join(here, '../test/sim/site/rackwright-in-lab.js'), '--'];
+      ? ['--import', join(here, 'demo/end-with-demo.js'), join(here, 'rackwright.js')]
+      : [join(here, 'demo/simulated-rackwright.js'), '--'];
   const command = spawn(process.execPath, [...program, ...argv, ...clock], {
     cwd: folder,
     env: { ...process.env, ...places },

@@ -1,12 +1,12 @@
-import { foldersIn } from './platform/files/folders-in.ts';
-import { largeFilesFor } from './platform/files/large-files.ts';
-import { lockDirectory, writerOf } from './platform/files/lock-directory.ts';
-import { filesFor } from './platform/files/node-files.ts';
-import { findCaller } from './platform/host/find-caller.ts';
-import { nodeClock } from './platform/host/node-clock.ts';
-import { nodeNetwork } from './platform/host/node-network.ts';
-import { nodeRandom } from './platform/host/node-random.ts';
-import { readHost } from './platform/host/read-host.ts';
+import { foldersIn } from './adapters/files/folders-in.ts';
+import { largeFilesFor } from './adapters/files/large-files.ts';
+import { lockDirectory, writerOf } from './adapters/files/lock-directory.ts';
+import { filesFor } from './adapters/files/node-files.ts';
+import { findCaller } from './adapters/host/find-caller.ts';
+import { nodeClock } from './adapters/host/node-clock.ts';
+import { nodeNetwork } from './adapters/host/node-network.ts';
+import { nodeRandom } from './adapters/host/node-random.ts';
+import { readHost } from './adapters/host/read-host.ts';
 import type { World } from './session/world.ts';
 
 const caller = findCaller(process.env, process.getuid?.());
@@ -18,15 +18,15 @@ export const nodeWorld: World = {
   files: filesFor(caller),
   clock: nodeClock,
   random: nodeRandom,
-  askHttp: async (call, signal) => (await import('./platform/sockets/http/ask-http.ts')).askHttp(call, signal),
-  askPinned: async (call, signal) => (await import('./platform/sockets/http/ask-pinned.ts')).askPinned(call, signal),
-  knockUdp: async (...asked) => (await import('./platform/sockets/udp/knock-udp.ts')).knockUdp(...asked),
-  openHttp: async (call, signal) => (await import('./platform/sockets/http/open-http.ts')).openHttp(call, signal),
+  askHttp: async (call, signal) => (await import('./adapters/sockets/http/ask-http.ts')).askHttp(call, signal),
+  askPinned: async (call, signal) => (await import('./adapters/sockets/http/ask-pinned.ts')).askPinned(call, signal),
+  knockUdp: async (...asked) => (await import('./adapters/sockets/udp/knock-udp.ts')).knockUdp(...asked),
+  openHttp: async (call, signal) => (await import('./adapters/sockets/http/open-http.ts')).openHttp(call, signal),
   runProgram: async (call, signal) =>
-    (await import('./platform/host/run-program.ts')).runProgramFor(caller)(call, signal),
+    (await import('./adapters/host/run-program.ts')).runProgramFor(caller)(call, signal),
   largeFiles: largeFilesFor(caller),
   inScratchFolder: async (use) =>
-    (await import('./platform/files/in-scratch-folder.ts')).inScratchFolderFor(caller)(use),
+    (await import('./adapters/files/in-scratch-folder.ts')).inScratchFolderFor(caller)(use),
   // State, keys and configs are looked for where the person has them who called.
   env: caller === undefined ? process.env : { ...process.env, HOME: caller.home },
   workingDirectory: process.cwd(),
@@ -52,8 +52,8 @@ export const nodeWorld: World = {
       for (const signal of signals) process.off(signal, onSignal);
     };
   },
-  interruptKey: async () => (await import('./platform/host/interrupt-key.ts')).interruptKey(),
-  runHere: async (words) => (await import('./platform/host/run-here.ts')).runHere(words),
-  openThread: async (module) => (await import('./platform/host/open-thread.ts')).openThread(module),
+  interruptKey: async () => (await import('./adapters/host/interrupt-key.ts')).interruptKey(),
+  runHere: async (words) => (await import('./adapters/host/run-here.ts')).runHere(words),
+  openThread: async (module) => (await import('./adapters/host/open-thread.ts')).openThread(module),
   exit: (code) => process.exit(code),
 };

@@ -1,5 +1,5 @@
+import { limitHeapGrowth } from './adapters/host/limit-heap-growth.ts';
 import { nodeWorld } from './node-world.ts';
-import { limitHeapGrowth } from './platform/host/limit-heap-growth.ts';
 import { runCli } from './run-cli.ts';
 
 /** Runs the command line of this process in the real world, and gives its exit code. */

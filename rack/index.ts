@@ -12,6 +12,7 @@ export {
   writeTalosconfig,
 } from './access/write-access.ts';
 export { type RackAssets, rackAssets } from './boots/asset-site.ts';
+export { giveOrder, type Order, readOrders, standingOrders } from './control/orders.ts';
 export { acceptMachine } from './discovery/accept-machine.ts';
 export { discoveryTimeout } from './discovery/discovery-plan.ts';
 export { renderStarter, type Starter } from './discovery/render-starter.ts';
@@ -41,7 +42,6 @@ export { readIdentities } from './memory/sealed/age-identities.ts';
 export { type BucketLogin, keepBucketLogin } from './memory/sealed/bucket-login.ts';
 export { type ClusterSecrets, clusterSecrets } from './memory/sealed/cluster-secrets.ts';
 export { identityMissing, noSecrets } from './memory/sealed/secrets-faults.ts';
-export { giveOrder, type Order, readOrders, standingOrders } from './orders/orders.ts';
 export { ensureSwitched } from './power/ensure-switched.ts';
 export { keepPowerLogin } from './power/power-logins.ts';
 export { rackPower } from './power/rack-power.ts';

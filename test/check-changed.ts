@@ -13,7 +13,7 @@ const begun = new Date();
 // A file that is moved or unpacked keeps its mtime.
 const isChanged = (path: string) => statSync(path).ctimeMs >= since;
 
-const changed = [rules, 'rooms.mjs', 'tsconfig.json', 'package-lock.json'].some(isChanged)
+const changed = [rules, 'layers.mjs', 'tsconfig.json', 'package-lock.json'].some(isChanged)
   ? ['.']
   : globSync('!(dist|node_modules)/**/*.{ts,tsx}').filter(isChanged);
 if (changed.length > 0) {

@@ -5,10 +5,10 @@ import { askEtcdWithout } from '../../rack/access/etcd-cluster.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { SwitchOff } from '../../rack/power/switch-off.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import type { Allowances } from '../gates/allowances.ts';
-import { drbdGate } from '../gates/drbd-gate.ts';
-import { etcdMajorityGate } from '../gates/etcd-majority-gate.ts';
-import { neighboursGate } from '../gates/workloads/neighbours-gate.ts';
+import type { Allowances } from '../disruption/gates/allowances.ts';
+import { drbdGate } from '../disruption/gates/drbd-gate.ts';
+import { etcdMajorityGate } from '../disruption/gates/etcd-majority-gate.ts';
+import { neighboursGate } from '../disruption/gates/workloads/neighbours-gate.ts';
 
 /** A machine that the cluster counts on. */
 export interface Member {

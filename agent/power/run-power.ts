@@ -12,10 +12,10 @@ import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.
 import { operate, type Proposal } from '../../rack/run/operate.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
-import type { Allowances } from '../gates/allowances.ts';
-import { isKubernetesThere } from '../reset/without-kubernetes.ts';
-import { removedMeantBy } from '../returned/removed-meant-by.ts';
-import { mayHaveVolumes, volumesAfterReturn } from '../storage/volumes-after-return.ts';
+import type { Allowances } from '../disruption/gates/allowances.ts';
+import { mayHaveVolumes, volumesAfterReturn } from '../disruption/volumes/volumes-after-return.ts';
+import { isKubernetesThere } from '../disruption/without-kubernetes.ts';
+import { removedMeantBy } from '../node/returned/removed-meant-by.ts';
 import { type Member, memberGates, membersAmong } from './members.ts';
 
 export type PowerWish = 'on' | 'off' | 'cycle';

@@ -1,7 +1,7 @@
 import { faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
-import { findServing } from '../reboot/beside-vip.ts';
+import { findServing } from '../power/reboot/beside-vip.ts';
 import { byHand } from './cases/by-hand.ts';
 
 /**

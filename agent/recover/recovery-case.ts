@@ -1,9 +1,9 @@
 import type { EtcdRestore } from '../../rack/memory/etcd-restore.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
-import type { AddWish } from '../node-add/run-node-add.ts';
-import type { RebootWish } from '../reboot/run-reboot.ts';
-import type { Returned } from '../returned/find-returned.ts';
+import type { AddWish } from '../node/add/run-node-add.ts';
+import type { Returned } from '../node/returned/find-returned.ts';
+import type { RebootWish } from '../power/reboot/run-reboot.ts';
 import type { ClusterFacts } from '../status/cluster-facts.ts';
 import type { BadAccess } from './looking/look-at-access.ts';
 import type { SwitchState } from './looking/look-at-switches.ts';

@@ -5,15 +5,15 @@ import type { MachinePower } from '../../pxe/index.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { type MortalCommand, MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
-import { memberSite } from '../mend-member/member-site.ts';
-import { stuckMemberPlan } from '../mend-member/stuck-member-plan.ts';
-import { rebootPlan } from '../reboot/run-reboot.ts';
-import { fenceBy } from '../remove-dead/fence.ts';
-import { vacateSlot } from '../replace/replace-machine.ts';
-import { restorePlan } from '../restore/restore-plan.ts';
-import { restoreSite } from '../restore/restore-site.ts';
+import { memberSite } from '../etcd/member/member-site.ts';
+import { stuckMemberPlan } from '../etcd/member/stuck-member-plan.ts';
+import { fenceBy } from '../node/remove-dead/fence.ts';
+import { vacateSlot } from '../node/replace/replace-machine.ts';
+import { rebootPlan } from '../power/reboot/run-reboot.ts';
 import { well } from '../status/testing/well-cluster.ts';
 import { configLost } from './cases/config-lost.ts';
+import { restorePlan } from './restore/restore-plan.ts';
+import { restoreSite } from './restore/restore-site.ts';
 
 const offSwitch = { by: 'its switch', status: async () => 'off' } as unknown as MachinePower;
 

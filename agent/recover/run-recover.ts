@@ -4,17 +4,17 @@ import { isForLife } from '../../rack/memory/check-settings.ts';
 import type { OpenRack, RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
-import { type NodeAddOptions, nodeAddSteps } from '../node-add/run-node-add.ts';
-import type { RebootWish } from '../reboot/run-reboot.ts';
-import { rebootPlan } from '../reboot/run-reboot.ts';
-import { removeDeadPlan } from '../remove-dead/remove-dead-plan.ts';
-import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
-import { restoreSteps } from '../restore/propose-restore.ts';
+import { type NodeAddOptions, nodeAddSteps } from '../node/add/run-node-add.ts';
+import { removeDeadPlan } from '../node/remove-dead/remove-dead-plan.ts';
+import { removeDeadSite } from '../node/remove-dead/remove-dead-site.ts';
+import type { RebootWish } from '../power/reboot/run-reboot.ts';
+import { rebootPlan } from '../power/reboot/run-reboot.ts';
 import { ensureEtcdWhole } from './ensure-etcd-whole.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
 import { lookAtRack } from './looking/look-at-rack.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases } from './recovery-cases.ts';
+import { restoreSteps } from './restore/propose-restore.ts';
 
 export interface RecoverOptions extends NodeAddOptions, RebootWish {
   /** Only this case is mended; the worst when left out. */

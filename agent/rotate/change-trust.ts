@@ -6,7 +6,7 @@ import { minutes } from '../../core/values/millis.ts';
 import { configKeeper } from '../../rack/memory/config-keeper.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { trustIn, withTrust } from '../../talos/index.ts';
-import { readConfig } from '../diff/read-running.ts';
+import { readConfig } from '../status/drift/read-running.ts';
 import { provePhase } from './prove-phase.ts';
 import type { RotationPhase } from './rotation-phases.ts';
 

@@ -2,7 +2,7 @@ import { dig, digText } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import { type Gate, pass, stop } from '../../core/plan/gate.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { type Pod, podName } from '../drain/pod.ts';
+import { type Pod, podName } from '../disruption/drain/pod.ts';
 
 const oldPods = defineFault<{ pods: readonly string[] }>('agent/pods-know-old-ca', {
   kind: 'operator',

@@ -1,6 +1,6 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
 import { createAuthorityOf } from '../../talos/index.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';

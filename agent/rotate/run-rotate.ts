@@ -3,14 +3,14 @@ import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
 import { authorityWords, rotationUnfinished } from '../../rack/memory/sealed/ca-rotation.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
+import { installedMachines } from '../../rack/run/installed-machines.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { operate } from '../../rack/run/operate.ts';
 import { proposeSteps } from '../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RotatedAuthority } from '../../talos/index.ts';
-import { installedMachines } from '../upgrade/installed-machines.ts';
-import { lookAtSystems } from '../upgrade/systems/look-at-systems.ts';
-import { upgradeOrder } from '../upgrade/systems/upgrade-order.ts';
+import { lookAtSystems } from '../upgrade/talos/look-at-systems.ts';
+import { upgradeOrder } from '../upgrade/talos/upgrade-order.ts';
 import { rotationPlan } from './rotation-plan.ts';
 
 export interface RotateOptions extends RackOptions {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { backupNameOf } from '../backup/backup-name.ts';
-import { settleBackup } from '../backup/settle-backup.ts';
-import { drillRestore } from '../drill/drill-restore.ts';
+import { backupNameOf } from '../etcd/backup/backup-name.ts';
+import { drillRestore } from '../etcd/backup/drill/drill-restore.ts';
+import { settleBackup } from '../etcd/backup/settle-backup.ts';
 import { isTrouble, judgeCluster } from './judge-cluster.ts';
 import { nextCommands } from './next-commands.ts';
 import { readBackupFacts } from './read-backup-facts.ts';

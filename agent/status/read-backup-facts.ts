@@ -1,10 +1,10 @@
 import type { Clock, Files, LargeFiles } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { backupsIn } from '../backup/backup-site.ts';
-import { findNewestBackup } from '../backup/list-backups.ts';
-import { recallDrill } from '../drill/last-drill.ts';
-import { recallFailure } from '../drill/last-failure.ts';
+import { backupsIn } from '../etcd/backup/backup-site.ts';
+import { recallDrill } from '../etcd/backup/drill/last-drill.ts';
+import { recallFailure } from '../etcd/backup/drill/last-failure.ts';
+import { findNewestBackup } from '../etcd/backup/list-backups.ts';
 import type { BackupFacts } from './cluster-facts.ts';
 
 const hour = 60 * 60 * 1000;

@@ -3,8 +3,8 @@ import { faultFrom } from '../../core/fault.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { readOrders, standingOrders } from '../../rack/control/orders.ts';
 import { type RackMemory, rackMemory } from '../../rack/memory/rack-memory.ts';
-import { readOrders, standingOrders } from '../../rack/orders/orders.ts';
 import type { MemoryFacts, Silence, UnfinishedStep } from './cluster-facts.ts';
 
 /** What the journal remembers of a cluster. It is only read, also while somebody writes it. */

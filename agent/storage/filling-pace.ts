@@ -1,5 +1,5 @@
 import type { StorageReading } from '../../cluster/index.ts';
-import type { Look } from './judge-going-down.ts';
+import type { Look } from '../disruption/volumes/judge-going-down.ts';
 import type { StorageLine } from './storage-report.ts';
 
 type Named = Pick<StorageLine, 'kind' | 'name' | 'node'>;

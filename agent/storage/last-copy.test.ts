@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Replica, StorageReading } from '../../cluster/index.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { DrbdCopies } from '../../test/fakes/drbd-copies.ts';
-import { judgeGoingDown, type Look } from './judge-going-down.ts';
+import { judgeGoingDown, type Look } from '../disruption/volumes/judge-going-down.ts';
 
 /** What happens between two looks, which are five seconds apart. */
 const moment = fc.array(

@@ -1,5 +1,5 @@
 import type { Replica, StoragePool, StorageReading } from '../../cluster/index.ts';
-import { nodeTroubles, resourceTroubles } from './resource-troubles.ts';
+import { nodeTroubles, resourceTroubles } from '../disruption/volumes/resource-troubles.ts';
 import { worstFirst } from './worst-first.ts';
 
 /** A node, a pool of one node, or one node's part of a volume. */

@@ -7,8 +7,8 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { clusterAccess } from '../../rack/access/cluster-access.ts';
-import { clusterClaim } from '../../rack/access/cluster-claim.ts';
-import { Glance } from '../../rack/access/glance.ts';
+import { clusterClaim } from '../../rack/access/cluster-lock.ts';
+import { Glance } from '../../rack/access/read-cache.ts';
 import { type FindMachine, machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import { inventoryIn } from '../../rack/machines/observing/inventory-path.ts';
 import { openInventory } from '../../rack/machines/observing/open-inventory.ts';
@@ -17,11 +17,11 @@ import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
-import { apiSurvivesGates } from '../gates/api-survives-gate.ts';
-import { type GoingDown, type GoingDownSite, goingDownGates } from '../gates/going-down-gates.ts';
-import { emptyingGates } from '../gates/workloads/emptying-gates.ts';
-import { failedUpgradeGate } from './machine/failed-upgrade-gate.ts';
-import { machineWellGate } from './machine/machine-well-gate.ts';
+import { apiSurvivesGates } from '../disruption/gates/api-survives-gate.ts';
+import { type GoingDown, type GoingDownSite, goingDownGates } from '../disruption/gates/going-down-gates.ts';
+import { emptyingGates } from '../disruption/gates/workloads/emptying-gates.ts';
+import { failedUpgradeGate } from './talos/steps/failed-upgrade-gate.ts';
+import { machineWellGate } from './talos/steps/machine-well-gate.ts';
 
 /** The gate of volumes looks for 25 seconds. */
 const patience: Millis = minutes(1);

@@ -3,8 +3,8 @@ import { lastStarted } from '../../rack/memory/last-started.ts';
 import { rollbackStepId, settingsStepId, upgradeStepId } from '../../rack/memory/machine-past.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RackJob } from '../../rack/run/run-on-rack.ts';
-import { drainStepId } from '../drain/drain-node.ts';
-import { cordonedNodes, cordonStepId, failureOf, uncordon } from './machine/cordon-for-upgrade.ts';
+import { cordonedNodes, cordonStepId, failureOf, uncordon } from '../disruption/cordon.ts';
+import { drainStepId } from '../disruption/drain/drain-node.ts';
 
 const patience: Millis = seconds(20);
 

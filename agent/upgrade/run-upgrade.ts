@@ -3,10 +3,10 @@ import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
 import type { RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
-import { type KubernetesOptions, upgradeKubernetes } from '../kubernetes/upgrade-kubernetes.ts';
-import { bringAllSettings } from '../settings/bring-all-settings.ts';
+import { bringAllSettings } from './config/bring-all-settings.ts';
 import { giveBackCordons } from './give-back-cordons.ts';
-import { upgradeSystems } from './systems/upgrade-systems.ts';
+import { type KubernetesOptions, upgradeKubernetes } from './kubernetes/upgrade-kubernetes.ts';
+import { upgradeSystems } from './talos/upgrade-systems.ts';
 import type { UpgradeOptions } from './upgrade-options.ts';
 import { orderParts, type UpgradePart } from './upgrade-parts.ts';
 

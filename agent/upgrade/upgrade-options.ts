@@ -1,8 +1,8 @@
 import type { Millis } from '../../core/values/millis.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { RackOptions } from '../../rack/run/open-rack.ts';
-import type { Allowances } from '../gates/allowances.ts';
-import type { UpgradePace } from './pace/upgrade-pace.ts';
+import type { Allowances } from '../disruption/gates/allowances.ts';
+import type { UpgradePace } from './rollout/upgrade-pace.ts';
 
 export interface UpgradeOptions extends RackOptions, Allowances {
   /** Names in the rack file; none: all machines. */

@@ -1,5 +1,5 @@
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { kubeletsOutside } from '../kubernetes/ensure-supported.ts';
+import { kubeletsOutside } from './kubernetes/ensure-supported.ts';
 
 /** What an upgrade brings to machines that run, in its usual order: the settings of a rack file may need all before them. */
 export const upgradeParts = ['os', 'kubernetes', 'config'] as const;

@@ -1,8 +1,8 @@
-import { carryOut } from '../../agent/node/carry-out.ts';
-import { thisNode } from '../platform/node/node-world.ts';
+import { carryOut } from '../../node-agent/carry-out.ts';
+import { thisNode } from '../adapters/node/node-world.ts';
 
 /**
- * The program that runs on a node for as long as one order takes (`agent/node/order.ts`). It prints its answer as one line of JSON;
+ * The program that runs on a node for as long as one order takes (`node-agent/order.ts`). It prints its answer as one line of JSON;
  * what went wrong is there, too, under `failed`, with exit code 1.
  */
 try {

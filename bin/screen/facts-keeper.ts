@@ -98,7 +98,7 @@ export class FactsKeeper {
     const { signal } = this.#kernel.following;
     const wishes = { follow: true, tail: -1, signal, ...(state === undefined ? {} : { state }) };
     const read = async (onLine: (line: string) => void) => {
-      const { readLog } = await import('../actions/look/logs.ts');
+      const { readLog } = await import('../actions/inspect/logs.ts');
       await readLog(machine, rackFile, { ...wishes, onLine }, this.#world);
     };
     void followKernel(read, (kernel) => this.#change({ kernel }), this.#world.clock, signal);

@@ -35,7 +35,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
   racks: {
     every: seconds(5),
     read: async (_, world) => {
-      const { racksOf } = await import('../actions/look/get-racks.ts');
+      const { racksOf } = await import('../actions/inspect/get-racks.ts');
       const { items } = await racksOf(world);
       return items.map(({ name, pid, lastEventAt = 'never', outcome = 'unknown' }) => ({
         name,
@@ -72,7 +72,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     every: seconds(20),
     read: async ({ rackFile, ...chosen }, world) => {
       if (rackFile === undefined) return undefined;
-      const { statusJob } = await import('../actions/look/status.ts');
+      const { statusJob } = await import('../actions/inspect/status.ts');
       const { checkStatus } = await import('../../agent/status/check-status.ts');
       return checkStatus(await statusJob(rackFile, stateOf(chosen), world), world);
     },
@@ -114,7 +114,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     every: seconds(3),
     read: async ({ stateDirectory }, world) => {
       if (stateDirectory === undefined) return undefined;
-      const { listEntries } = await import('../actions/look/journal.ts');
+      const { listEntries } = await import('../actions/inspect/journal.ts');
       const path = `${stateDirectory}/journal.jsonl`;
       const { text, older } = await readJournalText(path, world.files);
       const { entries, broken } = readJournal(text);

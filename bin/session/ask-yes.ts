@@ -1,5 +1,5 @@
-import { askLine } from '../../ui/faces/ask-line.ts';
-import { openSink } from '../../ui/faces/sink.ts';
+import { askLine } from '../../ui/renderers/ask-line.ts';
+import { openSink } from '../../ui/renderers/sink.ts';
 import type { World } from './world.ts';
 
 /** Whether somebody before a terminal says yes to what was shown; no where nobody can be asked. */

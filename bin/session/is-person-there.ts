@@ -1,4 +1,4 @@
-import { chooseFace } from '../../ui/faces/choose-face.ts';
+import { chooseFace } from '../../ui/renderers/choose-face.ts';
 import type { World } from './world.ts';
 
 /** Somebody sits before a terminal that can show a screen, and can press keys. */

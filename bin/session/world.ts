@@ -13,8 +13,8 @@ import type {
   RunProgram,
 } from '../../core/ports.ts';
 import type { FaceOptions } from '../../ui/index.ts';
-import type { Thread } from '../platform/host/open-thread.ts';
-import type { ReadHost } from '../platform/host/read-host.ts';
+import type { Thread } from '../adapters/host/open-thread.ts';
+import type { ReadHost } from '../adapters/host/read-host.ts';
 
 /** How much the operator wants to be told; set once, before a command runs. */
 export interface Talk {

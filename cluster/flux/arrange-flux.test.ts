@@ -4,7 +4,7 @@ import { dig, digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { parseManifests } from '../kube/parse-manifests.ts';
 import { arrangeFlux } from './arrange-flux.ts';
 
-const file = new URL('../../test/lab/flux-install.yaml', import.meta.url);
+const file = new URL('../../simulator/flux-install.yaml', import.meta.url);
 const release = parseManifests(readFileSync(file, 'utf8'), 'flux-install.yaml');
 
 const none = (objects: readonly KubeObject[] = release) =>

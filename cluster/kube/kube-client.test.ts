@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { createServer as createSecureServer } from 'node:https';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { Fault } from '../../core/fault.ts';
 import { millis, seconds } from '../../core/values/millis.ts';
-import { createKubeCredentials, type KubeCredentials } from '../../test/lab/kubernetes/kube-credentials.ts';
-import { serveKube } from '../../test/lab/kubernetes/kube-server.ts';
-import { KubeStore } from '../../test/lab/kubernetes/objects/kube-store.ts';
+import { serveKube } from '../../simulator/kubernetes/kube-server.ts';
+import { KubeStore } from '../../simulator/kubernetes/objects/kube-store.ts';
+import { createKubeCredentials, type KubeCredentials } from '../../test/fakes/kube-credentials.ts';
 import { connectKube, type KubeClient } from './kube-client.ts';
 import type { KubeObject } from './kube-object.ts';
 

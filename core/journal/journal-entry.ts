@@ -65,7 +65,7 @@ export type JournalRecord =
       readonly replaces: { readonly entries: number; readonly hash: string };
       readonly kept: readonly JournalEntry[];
     }
-  /** What somebody told the runs of this rack from another terminal: see rack/orders/orders.ts. */
+  /** What somebody told the runs of this rack from another terminal: see rack/control/orders.ts. */
   | {
       readonly type: 'order.given';
       readonly order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock';

@@ -3,11 +3,11 @@ import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { nodeLargeFiles } from '../../bin/platform/files/large-files.ts';
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
-import { openHttp } from '../../bin/platform/sockets/http/open-http.ts';
+import { nodeLargeFiles } from '../../bin/adapters/files/large-files.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
+import { openHttp } from '../../bin/adapters/sockets/http/open-http.ts';
+import { SimFactory } from '../../simulator/sim-factory.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { SimFactory } from '../../test/lab/sim-factory.ts';
 import { emptySchematic } from './asset.ts';
 import { AssetCache } from './asset-cache.ts';
 import { readLock } from './asset-lock.ts';

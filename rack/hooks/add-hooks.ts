@@ -4,7 +4,7 @@ import { done, type Plan, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import { beforeMachines, isBeginning } from '../orders/before-machines.ts';
+import { beforeMachines, isBeginning } from '../control/before-machines.ts';
 
 const notReady = defineFault<{ hook: string; reason: string; span: number }>('rack/hook-not-ready', {
   kind: 'operator',

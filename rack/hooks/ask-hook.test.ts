@@ -2,8 +2,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, describe, expect, it } from 'vitest';
-import { runProgramFor } from '../../bin/platform/host/run-program.ts';
-import { openHttp } from '../../bin/platform/sockets/http/open-http.ts';
+import { runProgramFor } from '../../bin/adapters/host/run-program.ts';
+import { openHttp } from '../../bin/adapters/sockets/http/open-http.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { askHook } from './ask-hook.ts';
 

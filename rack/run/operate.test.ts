@@ -8,7 +8,7 @@ import { done, type Plan, type Step, todo } from '../../core/plan/step.ts';
 import { millis, minutes } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { Glance } from '../access/glance.ts';
+import { Glance } from '../access/read-cache.ts';
 import type { OpenRack } from './open-rack.ts';
 import { operate, type Proposal } from './operate.ts';
 

@@ -1,9 +1,9 @@
 import { overrideGates, viewOverrides } from '../../core/plan/override-gates.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
+import { obeyOrders } from '../control/obey-orders.ts';
 import { withHooks } from '../hooks/rack-hooks.ts';
 import { silenceAlerts } from '../hooks/silence-alerts.ts';
-import { obeyOrders } from '../orders/obey-orders.ts';
 import type { OpenRack } from './open-rack.ts';
 import type { RackJob } from './run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from './run-outcome.ts';

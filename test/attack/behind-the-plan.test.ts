@@ -1,9 +1,9 @@
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SimDisk } from '../lab/disk/sim-disk.ts';
+import { SimDisk } from '../../simulator/disk/sim-disk.ts';
+import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { expectExit } from '../sim/site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
 import type { Site } from '../sim/site/start-site.ts';
 import { allWipes, visitSite } from '../sim/site/visit-site.ts';
 
@@ -21,7 +21,7 @@ const atRack = (visit: (site: Site) => Promise<void>) =>
     },
     async (site) => {
       await writeFile(join(site.folder, 'patch.yaml'), patchWith('by-you'));
-      await copyFile(resolve('test/lab/flux-install.yaml'), join(site.folder, 'flux.yaml'));
+      await copyFile(resolve('simulator/flux-install.yaml'), join(site.folder, 'flux.yaml'));
       await visit(site);
     },
   );

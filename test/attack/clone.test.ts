@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '../../core/values/millis.ts';
-import type { RackScenario } from '../lab/scenario.ts';
+import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
+import type { RackScenario } from '../../simulator/scenario.ts';
 import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
 import type { Site, SiteRun } from '../sim/site/start-site.ts';
 import { visitSite } from '../sim/site/visit-site.ts';
 

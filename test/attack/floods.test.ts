@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { demoMachines } from '../../simulator/demo-rack.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
-import { demoMachines } from '../lab/demo-rack.ts';
 import { AttackNetwork } from './attack-network.ts';
 import type { InstallReport } from './install-program.ts';
 

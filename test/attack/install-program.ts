@@ -3,9 +3,9 @@
  * prints how that went. `full`: nobody else gives addresses.
  */
 import { resolve } from 'node:path';
-import { demoMachines } from '../lab/demo-rack.ts';
+import { demoMachines } from '../../simulator/demo-rack.ts';
+import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { describeRun } from '../sim/site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
 import { startSite } from '../sim/site/start-site.ts';
 import { attacked } from './attack-network.ts';
 import { type ProcessReport, reportName } from './process-report.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
 import { secondComputer, secondComputerWithKeys } from '../sim/site/second-computer.ts';
 import type { Site, SiteRun } from '../sim/site/start-site.ts';
 import { type SiteWish, visitSite, wipesOf } from '../sim/site/visit-site.ts';

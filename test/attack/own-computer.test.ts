@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { chmod, mkdir, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { expectExit } from '../sim/site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
 import type { Site } from '../sim/site/start-site.ts';
 import { allWipes, visitSite } from '../sim/site/visit-site.ts';
 

@@ -1,13 +1,12 @@
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { clusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
+import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { leakFinder } from '../../talos/testing/find-leaks.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
-
-import { resizeRackFile, resizeScenario } from '../sim/site/resize-rack.ts';
 import { visitSite } from '../sim/site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };

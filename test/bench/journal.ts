@@ -1,8 +1,8 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import { firstHash, type JournalRecord, sealEntry } from '../../core/journal/journal-entry.ts';
 

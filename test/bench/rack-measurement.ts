@@ -7,9 +7,9 @@ import { stringify } from 'yaml';
 import { nodeWorld } from '../../bin/node-world.ts';
 import { runCli } from '../../bin/run-cli.ts';
 import type { StampedEvent } from '../../core/event.ts';
-import { largeRack } from '../lab/large-rack.ts';
-import { startRack } from '../lab/sim-rack.ts';
-import { shareTime } from '../lab/time/shared-time.ts';
+import { largeRack } from '../../simulator/large-rack.ts';
+import { startRack } from '../../simulator/sim-rack.ts';
+import { shareTime } from '../../simulator/time/shared-time.ts';
 
 /**
  * `rackwright up` on one simulated rack, both in this process, whose memory and event loop are measured: the arguments
@@ -53,7 +53,7 @@ const { scenario, rackFile } = largeRack({
   bootServer,
   httpPort: 23_106,
   ukiPath: 'talos.efi',
-  fluxManifestPath: resolve('test/lab/flux-install.yaml'),
+  fluxManifestPath: resolve('simulator/flux-install.yaml'),
 });
 await writeFile(join(folder, 'talos.efi'), Buffer.alloc(400_000, 'UKI'));
 await writeFile(join(folder, 'rack.yaml'), stringify(rackFile));

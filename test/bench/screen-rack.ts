@@ -1,16 +1,16 @@
 import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { lockDirectory } from '../../bin/platform/files/lock-directory.ts';
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
+import { lockDirectory } from '../../bin/adapters/files/lock-directory.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { stateDirectoryOf } from '../../bin/session/paths/state-paths.ts';
 import { eventLogPath } from '../../bin/session/record-events.ts';
 import type { Event } from '../../core/event.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
 import { type Machine, machineIdOf } from '../../core/machines/machine.ts';
 import { inventoryIn, openInventory } from '../../rack/index.ts';
-import { largeRack } from '../lab/large-rack.ts';
-import type { MachineScenario } from '../lab/scenario.ts';
+import { largeRack } from '../../simulator/large-rack.ts';
+import type { MachineScenario } from '../../simulator/scenario.ts';
 
 const steps = ['install', 'join'] as const;
 

@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { create } from '@bufbuild/protobuf';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
-import { nodeRandom } from '../../bin/platform/host/node-random.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
+import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
-import { nodeRandom } from '../../bin/platform/host/node-random.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
+import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
 import { createAdminKeys, createAuthority } from '../../talos/index.ts';
 import { opensslPem } from '../../talos/keys/certificates/private-key.ts';
 import { buildGo } from '../peers/build-go.ts';

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeClient } from '../../cluster/index.ts';
-import { linstorAnswer, linstorExchange } from '../recorded/recorded-storage.ts';
+import { linstorExchange } from '../../simulator/recordings/linstor-exchange.ts';
+import { linstorAnswer } from '../recorded/recorded-storage.ts';
 
 /** What a real LINSTOR said of a disk of n1, and to who wanted a pool of it. */
 const disks = {

@@ -1,7 +1,7 @@
-import { carryOut } from '../../agent/node/carry-out.ts';
-import type { NodeWorld } from '../../agent/node/node-world.ts';
 import { digList, digText, type KubeClient, type KubeObject } from '../../cluster/index.ts';
-import type { SimLinstor } from '../lab/linstor/sim-linstor.ts';
+import { carryOut } from '../../node-agent/carry-out.ts';
+import type { NodeWorld } from '../../node-agent/node-world.ts';
+import type { SimLinstor } from '../../simulator/linstor/sim-linstor.ts';
 
 /** A Kubernetes of these objects whose pods end at once: the node agent runs in the world of its node, and a reader reads what was written. */
 export function storageCluster(

@@ -1,9 +1,9 @@
 /** The boot service on real sockets as a program of its own, because a process lives in one network namespace only. */
 
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
-import { nodeNetwork } from '../../bin/platform/host/node-network.ts';
-import { nodeRandom } from '../../bin/platform/host/node-random.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
+import { nodeNetwork } from '../../bin/adapters/host/node-network.ts';
+import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
 import type { Event } from '../../core/event.ts';
 import type { Network } from '../../core/ports.ts';
 import { minutes } from '../../core/values/millis.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { type BootTimelines, foldBoot, maintenanceConfigName } from '../../core/boots/boot-timeline.ts';
 import { explainStall } from '../../core/boots/explain-stall.ts';
 import type { StampedEvent } from '../../core/event.ts';

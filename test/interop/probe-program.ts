@@ -3,11 +3,11 @@
  * INTERFACE ADDRESS SIZE` or `time SERVER NAMESERVER`.
  */
 
-import { nodeFiles } from '../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
-import { nodeNetwork } from '../../bin/platform/host/node-network.ts';
-import { nodeRandom } from '../../bin/platform/host/node-random.ts';
-import { knockUdp } from '../../bin/platform/sockets/udp/knock-udp.ts';
+import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
+import { nodeNetwork } from '../../bin/adapters/host/node-network.ts';
+import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
+import { knockUdp } from '../../bin/adapters/sockets/udp/knock-udp.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { findAddressHolder } from '../../installer/checks/probes/find-address-holder.ts';

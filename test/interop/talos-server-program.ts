@@ -1,7 +1,7 @@
 /** A Talos API at an address: it tells its version, and its stream of events never ends. Prints `serves`. */
 import { create } from '@bufbuild/protobuf';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
-import { nodeRandom } from '../../bin/platform/host/node-random.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
+import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
 import { EventSchema } from '../../talos/gen/machine/event_pb.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
 import { createAuthority } from '../../talos/keys/certificates/certificate.ts';

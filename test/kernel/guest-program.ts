@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
-import { carryOut } from '../../agent/node/carry-out.ts';
-import { thisNode } from '../../bin/platform/node/node-world.ts';
+import { thisNode } from '../../bin/adapters/node/node-world.ts';
 import { minutes } from '../../core/values/millis.ts';
+import { carryOut } from '../../node-agent/carry-out.ts';
 
 /** What the test wants of the guest: a line of a shell, or that the agent carries out an order. */
 export type GuestRequest = { readonly shell: string } | { readonly order: object };

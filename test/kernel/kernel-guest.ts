@@ -5,7 +5,7 @@ import { chmod, copyFile, mkdir, mkdtemp, readFile, rm, truncate, writeFile } fr
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import type { ProgramResult } from '../../agent/node/node-world.ts';
+import type { ProgramResult } from '../../node-agent/node-world.ts';
 import { bundleProgram } from '../../packaging/node-image/bundle-program.ts';
 import { makeRoot } from '../../packaging/node-image/make-root.ts';
 import { linuxKernel, linuxModules } from '../firmware/debian-package.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { NodeHealth } from '../../agent/node/health/examine-node.ts';
-import type { EndsAnswer } from '../../agent/node/links/drbd-ends.ts';
-import type { DisksAnswer } from '../../agent/node/order.ts';
+import type { NodeHealth } from '../../node-agent/health/examine-node.ts';
+import type { EndsAnswer } from '../../node-agent/links/drbd-ends.ts';
+import type { DisksAnswer } from '../../node-agent/order.ts';
 import { KernelGuest } from './kernel-guest.ts';
 
 /** What each disk is for. */

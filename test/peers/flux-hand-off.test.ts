@@ -189,7 +189,7 @@ describe('with objects that are really applied', () => {
 
   it('has of each controller what the manifest of the tests says of it', () => {
     const { deployments = [], definitions = [] } = peer.real?.programs ?? {};
-    const text = readFileSync(new URL('../lab/flux-install.yaml', import.meta.url), 'utf8');
+    const text = readFileSync(new URL('../../simulator/flux-install.yaml', import.meta.url), 'utf8');
     const standIn = parseManifests(text, 'flux-install.yaml');
     const named = (wanted: KubeObject) =>
       standIn.find(({ kind, metadata }) => kind === wanted.kind && metadata.name === wanted.metadata.name);

@@ -17,9 +17,9 @@ import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { RackOptions } from '../../rack/run/open-rack.ts';
 import { operate } from '../../rack/run/operate.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
+import { scaledClock } from '../../simulator/time/scaled-clock.ts';
 import { connectTalos, parseTalosconfig, type TalosKeys } from '../../talos/index.ts';
 import { observeTalos } from '../../talos/testing/observe-talos.ts';
-import { scaledClock } from '../lab/time/scaled-clock.ts';
 import { buildGo } from './build-go.ts';
 import { type InstallingNode, startInstallingNode } from './start-installing-node.ts';
 
@@ -51,7 +51,7 @@ const rackFile = {
     },
   ],
   flux: {
-    manifest: resolve('test/lab/flux-install.yaml'),
+    manifest: resolve('simulator/flux-install.yaml'),
     source: { kind: 'OCIRepository', url: 'oci://registry.example/peer', tag: 'latest', path: './' },
   },
 };

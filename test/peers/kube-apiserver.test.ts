@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { KubeConfig, KubernetesObjectApi, PatchStrategy } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { nodeClock } from '../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import {
   arrangeFlux,
   connectKube,
@@ -21,13 +21,13 @@ import type { Step } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { checkNodes, checkSystemPods } from '../../installer/steps/check-kubernetes.ts';
 import { type UseKube } from '../../rack/access/cluster-access.ts';
-import { createKubeCredentials, type KubeCredentials } from '../lab/kubernetes/kube-credentials.ts';
-import { serveKube } from '../lab/kubernetes/kube-server.ts';
-import { KubeStore } from '../lab/kubernetes/objects/kube-store.ts';
+import { serveKube } from '../../simulator/kubernetes/kube-server.ts';
+import { KubeStore } from '../../simulator/kubernetes/objects/kube-store.ts';
+import { createKubeCredentials, type KubeCredentials } from '../fakes/kube-credentials.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from './kube-apiserver/start-control-plane.ts';
 
-const manifest = readFileSync(new URL('../lab/flux-install.yaml', import.meta.url), 'utf8');
+const manifest = readFileSync(new URL('../../simulator/flux-install.yaml', import.meta.url), 'utf8');
 const aBuildAt = 45 * 60_000;
 const aStartAt = 60_000;
 

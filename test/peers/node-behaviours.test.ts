@@ -1,8 +1,8 @@
+import { defaultInstaller, digested } from '../../simulator/api/image-store.ts';
+import { SimDisk } from '../../simulator/disk/sim-disk.ts';
+import { startLoneNode } from '../../simulator/lone-node.fixture.ts';
 import { createAdminKeys } from '../../talos/index.ts';
 import { createAuthority } from '../../talos/keys/certificates/certificate.ts';
-import { defaultInstaller, digested } from '../lab/api/image-store.ts';
-import { SimDisk } from '../lab/disk/sim-disk.ts';
-import { startLoneNode } from '../lab/lone-node.fixture.ts';
 import { describeNode } from './node-behaviours.ts';
 import { address, ports, startTalosNode } from './start-talos-node.ts';
 

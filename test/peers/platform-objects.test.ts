@@ -9,7 +9,7 @@ import { isEstablished } from '../../cluster/kube/readiness.ts';
 import { type KubeTransport, openTransport } from '../../cluster/kube/wire/kube-transport.ts';
 import { everyOrder } from '../catalog/every-order.ts';
 import { rackWith } from '../catalog/rack-with.ts';
-import { createKubeCredentials } from '../lab/kubernetes/kube-credentials.ts';
+import { createKubeCredentials } from '../fakes/kube-credentials.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
 import { type ControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
 import { buildHelm } from './services/build-helm.ts';

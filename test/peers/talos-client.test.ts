@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { defaultInstaller as image } from '../../simulator/api/image-store.ts';
+import { type Lab, startLab } from '../../simulator/lab.fixture.ts';
 import { renderTalosconfig } from '../../talos/index.ts';
-import { defaultInstaller as image } from '../lab/api/image-store.ts';
-import { type Lab, startLab } from '../lab/lab.fixture.ts';
 import {
   buildTalosClient,
   type GoClient,

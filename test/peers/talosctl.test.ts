@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { connectKube } from '../../cluster/index.ts';
+import { defaultInstaller } from '../../simulator/api/image-store.ts';
+import { type Lab, startLab } from '../../simulator/lab.fixture.ts';
 import { renderTalosconfig } from '../../talos/index.ts';
-import { defaultInstaller } from '../lab/api/image-store.ts';
-import { type Lab, startLab } from '../lab/lab.fixture.ts';
 import { buildGo } from './build-go.ts';
 
 const run = promisify(execFile);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { NodeWorld } from '../../agent/node/node-world.ts';
+import type { NodeWorld } from '../../node-agent/node-world.ts';
 
 const answers = new Map(
   readFileSync('test/recorded/node/node-answers.jsonl', 'utf8')

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { nodesAnswer, poolsAnswer, resourcesAnswer } from '../../cluster/linstor/linstor-answers.ts';
 import { type Replica, type StorageReading, storageReading } from '../../cluster/linstor/storage-reading.ts';
+import { linstorExchange } from '../../simulator/recordings/linstor-exchange.ts';
 
 const linesOf = <Line>(file: string) =>
   readFileSync(`test/recorded/storage/${file}`, 'utf8')
@@ -8,23 +9,7 @@ const linesOf = <Line>(file: string) =>
     .split('\n')
     .map((line) => JSON.parse(line) as Line);
 
-/** What was sent to a real LINSTOR, where that was anything, and what came back. */
-interface LinstorExchange {
-  readonly name: string;
-  readonly request?: object;
-  /** 200 when left out. */
-  readonly status?: number;
-  readonly answer: unknown;
-}
-
-/** As test/recorded/storage names it. */
-export function linstorExchange(name: string): LinstorExchange {
-  const found = linesOf<LinstorExchange>('linstor-answers.jsonl').find((line) => line.name === name);
-  if (found === undefined) throw new Error(`no answer ${name} was recorded`);
-  return found;
-}
-
-/** The body of that answer. */
+/** The body of a recorded LINSTOR response. */
 export const linstorAnswer = (name: string): unknown => linstorExchange(name).answer;
 
 /** What our reader makes of two recorded answers. */

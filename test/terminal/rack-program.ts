@@ -2,8 +2,8 @@
  * A small rack on loopback addresses, switched on: one empty machine, and one whose only disk held another system. Firmware
  * finds the boot server at the address and the well-known ports of the provisioning network, as in a real rack.
  */
-import { demoScenario } from '../lab/demo-rack.ts';
-import { startRack } from '../lab/sim-rack.ts';
+import { demoScenario } from '../../simulator/demo-rack.ts';
+import { startRack } from '../../simulator/sim-rack.ts';
 
 const [address = '', speed = '1', disks = '1'] = process.argv.slice(2);
 const scenario = demoScenario({

@@ -28,7 +28,7 @@ export class Site {
     // The command as it is set up, and not as it lies in the checkout.
     await setUp({ prefix: site.directory, build: 'terminal' });
     await writeFile(join(site.directory, 'metal-amd64-uki.efi'), Buffer.alloc(400_000, 'UKI'));
-    await copyFile(resolve('test/lab/flux-install.yaml'), join(site.directory, 'flux-install.yaml'));
+    await copyFile(resolve('simulator/flux-install.yaml'), join(site.directory, 'flux-install.yaml'));
     await chown(site.directory, owner, owner);
     return site;
   }

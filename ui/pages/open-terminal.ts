@@ -1,7 +1,7 @@
 import type { Millis } from '../../core/values/millis.ts';
-import { askLine } from '../faces/ask-line.ts';
-import type { FaceOptions } from '../faces/face.ts';
-import { openSink } from '../faces/sink.ts';
+import { askLine } from '../renderers/ask-line.ts';
+import type { FaceOptions } from '../renderers/face.ts';
+import { openSink } from '../renderers/sink.ts';
 import { letGo } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
 import { TerminalOutput } from '../screen/terminal-output.ts';

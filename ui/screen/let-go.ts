@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { InputStream } from '../faces/ask-line.ts';
+import type { InputStream } from '../renderers/ask-line.ts';
 
 /**
  * Node stops reading a terminal one turn of its event loop after it was told to, and not while somebody who listened has only just

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
-import { openSink } from '../faces/sink.ts';
+import { openSink } from '../renderers/sink.ts';
 import { FakeTerminal } from '../testing/fake-terminal.ts';
 import { openScreen } from './open-screen.tsx';
 import { TerminalOutput } from './terminal-output.ts';

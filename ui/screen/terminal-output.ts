@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
 import { type Millis, millis } from '../../core/values/millis.ts';
-import type { OutputStream, Sink } from '../faces/sink.ts';
+import type { OutputStream, Sink } from '../renderers/sink.ts';
 
 /** In characters. */
 export interface ScreenSize {

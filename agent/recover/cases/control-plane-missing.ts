@@ -1,6 +1,6 @@
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { machinesOnly } from '../../node-add/machines-only.ts';
-import { replaceMachine } from '../../replace/replace-machine.ts';
+import { machinesOnly } from '../../node/add/machines-only.ts';
+import { replaceMachine } from '../../node/replace/replace-machine.ts';
 import { told } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../recovery-case.ts';

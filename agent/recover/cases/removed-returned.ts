@@ -1,6 +1,6 @@
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
-import { shutDownReturned } from '../../returned/shut-down-returned.ts';
+import { shutDownReturned } from '../../node/returned/shut-down-returned.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { byHand } from './by-hand.ts';
 

@@ -1,8 +1,8 @@
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
-import { copyElsewhere } from '../../out-of-service/copy-elsewhere.ts';
-import { proposeInService, proposeOutOfService } from '../../out-of-service/propose-service.ts';
 import { isSilent, told } from '../../status/cluster-facts.ts';
+import { copyElsewhere } from '../out-of-service/copy-elsewhere.ts';
+import { proposeInService, proposeOutOfService } from '../out-of-service/propose-service.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { ailment } from './ailment.ts';
 

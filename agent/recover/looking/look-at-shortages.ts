@@ -1,7 +1,7 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { readShortages } from '../../out-of-service/copy-elsewhere.ts';
 import { type ClusterFacts, told } from '../../status/cluster-facts.ts';
+import { readShortages } from '../out-of-service/copy-elsewhere.ts';
 
 /** The volumes that lack copies, by machine that is out of service. A LINSTOR that is silent holds up no other case. */
 export async function lookAtShortages(

@@ -4,8 +4,8 @@ import { parseTimestamp } from '../../../core/values/timestamp.ts';
 import type { PowerState } from '../../../pxe/index.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { isStillMeant } from '../../remove-dead/fence.ts';
-import { isRemoved } from '../../replace/slot-of.ts';
+import { isStillMeant } from '../../node/remove-dead/fence.ts';
+import { isRemoved } from '../../node/replace/slot-of.ts';
 import { type MachineFacts, told } from '../../status/cluster-facts.ts';
 
 /** `starting`: `recover` has switched it on a short while ago. */

@@ -2,7 +2,7 @@ import { digText } from '../../../cluster/index.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { resourceKinds } from '../../../talos/index.ts';
-import { findServing } from '../../reboot/beside-vip.ts';
+import { findServing } from '../../power/reboot/beside-vip.ts';
 
 export interface VipFacts {
   /** The control planes that have the shared address on a link. */

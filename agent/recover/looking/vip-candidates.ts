@@ -1,8 +1,8 @@
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { sharedAddressesIn } from '../../../talos/index.ts';
-import { readConfig } from '../../diff/read-running.ts';
-import { memberSite } from '../../mend-member/member-site.ts';
-import { rebootStepId } from '../../reboot/reboot-machine.ts';
+import { memberSite } from '../../etcd/member/member-site.ts';
+import { rebootStepId } from '../../power/reboot/reboot-machine.ts';
+import { readConfig } from '../../status/drift/read-running.ts';
 
 /** Who may have won the shared address without showing it: those whose config has it, and last whom we have booted last. */
 export async function vipCandidates(rack: OpenRack): Promise<readonly string[]> {

@@ -2,9 +2,9 @@ import { defineFault } from '../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
 import type { DiskLook } from '../disks/data-disks.ts';
 import { diskNameOf } from '../disks/read-held-disks.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { type MachinePool, nodePoolOf, stepIdOf } from '../pools/machine-pool.ts';
 import { isSettled, type KnownChange, readPoolChange, renderChange } from './read-pool-change.ts';
 

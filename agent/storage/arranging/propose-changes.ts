@@ -2,9 +2,9 @@ import { blocked, done, type Plan, type Step } from '../../../core/plan/step.ts'
 import type { Millis } from '../../../core/values/millis.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
 import { diskLook } from '../disks/look-at-disks.ts';
 import type { PlannedDisks } from '../disks/view-data-disks.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { type MachinePool, stepIdOf } from '../pools/machine-pool.ts';
 import { arrangePool } from './arrange-pool.ts';
 import { isSettled, type KnownChange, type PoolChange, readPoolChange } from './read-pool-change.ts';

@@ -1,8 +1,8 @@
-import type { PoolDisk } from '../../node/order.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
+import type { PoolDisk } from '../../../node-agent/order.ts';
 import { type DataDisk, type DiskLook } from '../disks/data-disks.ts';
 import { poolDisks } from '../disks/pool-disks.ts';
 import { diskNameOf } from '../disks/read-held-disks.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { type MachinePool, nodePoolOf } from '../pools/machine-pool.ts';
 
 export type PoolChange =

@@ -1,6 +1,6 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 
 /** A disk as it speaks of itself; or the memory of a machine, or a machine whose agent said nothing. */
 export interface DiskLine {

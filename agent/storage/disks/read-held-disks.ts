@@ -1,8 +1,8 @@
 import { groupOf, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { DiskName, HeldDisk } from '../../../node-agent/order.ts';
 import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
-import type { DiskName, HeldDisk } from '../../node/order.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { type DataDisk, dataDisks } from './data-disks.ts';
 import type { MachineLook } from './look-at-disks.ts';
 

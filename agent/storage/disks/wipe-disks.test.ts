@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
+import { emptyDisks, lookAtDisks } from '../../../node-agent/emptying/empty-disks.ts';
+import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
+import { nodePrograms } from '../../../simulator/node/node-programs.ts';
+import type { Signature } from '../../../simulator/scenario.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
-import { SimDisk } from '../../../test/lab/disk/sim-disk.ts';
-import { nodePrograms } from '../../../test/lab/node/node-programs.ts';
-import type { Signature } from '../../../test/lab/scenario.ts';
-import { emptyDisks, lookAtDisks } from '../../node/emptying/empty-disks.ts';
 import type { MachineLook } from './look-at-disks.ts';
 import { readHeldDisks } from './read-held-disks.ts';
 import { wipeDisks } from './wipe-disks.ts';

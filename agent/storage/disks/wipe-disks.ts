@@ -2,7 +2,7 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { disksHoldMore, disksInUse, disksNotEmptied } from './disk-faults.ts';
 import type { MachineLook } from './look-at-disks.ts';
 import { diskNameOf, type HeldDataDisk, readHeldDisks } from './read-held-disks.ts';

@@ -13,7 +13,7 @@ import { isInSubnet } from '../../../core/values/ipv4.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { resourcesOn } from '../judge-going-down.ts';
+import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
 
 const noAddress = defineFault<{ name: string; why: string }>('agent/no-replication-address', {
   kind: 'operator',

@@ -1,11 +1,11 @@
 import { type NodeDisks, providers } from '../../../cluster/index.ts';
 import type { Disk } from '../../../core/machines/machine.ts';
 import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
-import type { SurveyAnswer } from '../../node/order.ts';
+import type { SurveyAnswer } from '../../../node-agent/order.ts';
+import { nodeTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
 import type { MachineLook } from '../disks/look-at-disks.ts';
 import { poolDisks } from '../disks/pool-disks.ts';
-import { nodeTroubles } from '../resource-troubles.ts';
 import type { MachinePool } from './machine-pool.ts';
 
 /** What a machine says of its disks, and who else is asked for this pool: LINSTOR, the node agent, or both. */

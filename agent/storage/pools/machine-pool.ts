@@ -1,6 +1,6 @@
 import { forPool, groupOf, type PoolSpec, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { NodePool } from '../../node/order.ts';
+import type { NodePool } from '../../../node-agent/order.ts';
 
 /** One pool of one machine. */
 export interface MachinePool {

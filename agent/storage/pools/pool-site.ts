@@ -1,11 +1,11 @@
 import { type LinstorOrder, linstorOrders, tellLinstor } from '../../../cluster/index.ts';
+import { vdevsOf } from '../../../node-agent/pools/pool-commands.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { vdevsOf } from '../../node/pools/pool-commands.ts';
-import type { NodeAgent } from '../../node-orders/node-agent.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
 import { diskLook } from '../disks/look-at-disks.ts';
 import { poolDisks } from '../disks/pool-disks.ts';
 import { diskNameOf } from '../disks/read-held-disks.ts';
+import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { noLinstor } from '../read-storage-report.ts';
 import { type MachinePool, nodePoolOf } from './machine-pool.ts';
 import type { MakePool } from './make-pool.ts';

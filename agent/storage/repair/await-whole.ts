@@ -1,7 +1,7 @@
 import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { resourceTroubles } from '../resource-troubles.ts';
+import { resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import { notMended } from './repair-faults.ts';
 import type { RepairSite } from './repair-site.ts';
 

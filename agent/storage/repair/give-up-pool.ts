@@ -2,8 +2,8 @@ import { linstorOrders, type Replica, type StorageReading } from '../../../clust
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
-import { cutShowsWithin } from '../judge-going-down.ts';
-import { nodeTroubles, resourceTroubles } from '../resource-troubles.ts';
+import { cutShowsWithin } from '../../disruption/volumes/judge-going-down.ts';
+import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import { repairRefused } from './repair-faults.ts';
 import type { RepairSite } from './repair-site.ts';
 

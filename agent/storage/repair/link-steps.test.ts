@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '../../../core/values/millis.ts';
+import { listenToDrbd, mendLink } from '../../../node-agent/links/mend-link.ts';
+import type { NodeWorld } from '../../../node-agent/node-world.ts';
+import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { nodePrograms } from '../../../test/lab/node/node-programs.ts';
 import { drbdEvents, drbdReading } from '../../../test/recorded/recorded-storage.ts';
-import { listenToDrbd, mendLink } from '../../node/links/mend-link.ts';
-import type { NodeWorld } from '../../node/node-world.ts';
 import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
 import type { RepairSite } from './repair-site.ts';
 

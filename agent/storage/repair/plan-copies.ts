@@ -6,7 +6,7 @@ import {
   type StorageReading,
   type WishedCopies,
 } from '../../../cluster/index.ts';
-import { nodeTroubles, resourceTroubles } from '../resource-troubles.ts';
+import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import { poolTroubles } from '../storage-report.ts';
 
 /** What gives a node a copy of a volume, and loses nothing. */

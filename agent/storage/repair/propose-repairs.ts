@@ -1,7 +1,7 @@
 import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
 import { blocked, done, type Plan, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { nodeTroubles, resourceTroubles } from '../resource-troubles.ts';
+import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import { storageReport } from '../storage-report.ts';
 import { awaitWhole } from './await-whole.ts';
 import { hearEnds } from './hear-ends.ts';

@@ -1,7 +1,7 @@
 import { type LinstorOrder, type StorageReading, tellLinstor } from '../../../cluster/index.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { type NodeAgent, nodeAgent } from '../../node-orders/node-agent.ts';
+import { type NodeAgent, nodeAgent } from '../node-agent/node-agent.ts';
 import { readKnownStorage } from '../read-storage-report.ts';
 
 export interface RepairSite {

@@ -7,7 +7,7 @@ import { findState } from '../../session/paths/find-state.ts';
 import { quoteArgument } from '../../session/printing/quote-argument.ts';
 import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
 import type { World } from '../../session/world.ts';
-import { statusJob } from '../look/status.ts';
+import { statusJob } from '../inspect/status.ts';
 
 /** All machines are asked for their whole config. */
 const compareEvery: Millis = minutes(60);

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { connectKube, type KubeClient } from '../../../cluster/index.ts';
+import { serveKube } from '../../../simulator/kubernetes/kube-server.ts';
+import { KubeStore } from '../../../simulator/kubernetes/objects/kube-store.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
-import { createKubeCredentials } from '../../../test/lab/kubernetes/kube-credentials.ts';
-import { serveKube } from '../../../test/lab/kubernetes/kube-server.ts';
-import { KubeStore } from '../../../test/lab/kubernetes/objects/kube-store.ts';
+import { createKubeCredentials } from '../../../test/fakes/kube-credentials.ts';
 import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
-import { nodeClock } from '../../platform/host/node-clock.ts';
+import { nodeClock } from '../../adapters/host/node-clock.ts';
 import { readPart } from '../../screen/rack-readings.ts';
 import { storageStatus } from './storage-status.ts';
 

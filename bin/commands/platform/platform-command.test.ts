@@ -29,7 +29,7 @@ async function worldWith(manifest: string, platform: object = { profile: 'full' 
 }
 
 it('lists Flux, too, for a mirror, and asks registries and files for the digests that the catalog has not', async () => {
-  const world = await worldWith(readFileSync('test/lab/flux-install.yaml', 'utf8'));
+  const world = await worldWith(readFileSync('simulator/flux-install.yaml', 'utf8'));
   expect(await runCli(['platform', 'images', '--resolve', '-o', 'json'], world)).toBe(0);
   const { items } = JSON.parse(world.said.out) as { items: Artifact[] };
   expect(items.map(({ component, kind, digest = '-' }) => `${component} ${kind} ${digest}`)).toEqual(
@@ -46,7 +46,7 @@ it('lists Flux, too, for a mirror, and asks registries and files for the digests
 });
 
 it('pins no chart, manifest or image that is not as released, unless it is trusted, and asks for nothing that goes by a commit', async () => {
-  const world = await worldWith(readFileSync('test/lab/flux-install.yaml', 'utf8'), {
+  const world = await worldWith(readFileSync('simulator/flux-install.yaml', 'utf8'), {
     profile: 'none',
     with: ['kamaji', 'objectstorage-controller', 'gateway-api'],
     pins: { file: 'pins.yaml' },

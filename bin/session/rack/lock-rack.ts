@@ -28,7 +28,7 @@ export async function lockRack(stateDirectory: string, world: World): Promise<Lo
       if (pid !== undefined && String(pid) !== agent) throw thrown;
       if (!isTold && pid !== undefined) {
         isTold = true;
-        const { giveOrder } = await import('../../../rack/orders/orders.ts');
+        const { giveOrder } = await import('../../../rack/control/orders.ts');
         await giveOrder(stateDirectory, { order: 'abort' }, world);
       }
       await world.clock.sleep(seconds(0.5));

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
-import { heldByAnother } from '../../platform/platform-faults.ts';
+import { heldByAnother } from '../../adapters/platform-faults.ts';
 import { runCli } from '../../run-cli.ts';
 import type { World } from '../world.ts';
 

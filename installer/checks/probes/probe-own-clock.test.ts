@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterEach, describe, expect, it } from 'vitest';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
 import { probeOwnClock } from './probe-own-clock.ts';
 import { decodeSntpAnswer, encodeSntpQuery } from './sntp-message.ts';

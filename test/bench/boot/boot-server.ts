@@ -1,9 +1,9 @@
 /** The boot server as a program of its own for the bench: one JSON argument, a line `ready …` when machines are answered. */
 
-import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
-import { nodeRandom } from '../../../bin/platform/host/node-random.ts';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
+import { nodeRandom } from '../../../bin/adapters/host/node-random.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { packetOf, withOptions } from '../../../pxe/decision/request.fixture.ts';
 import { encodeDhcp } from '../../../pxe/dhcp/encode-dhcp.ts';

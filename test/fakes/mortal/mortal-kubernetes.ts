@@ -1,6 +1,6 @@
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
-import { SimLinstor } from '../../lab/linstor/sim-linstor.ts';
-import { nodePrograms } from '../../lab/node/node-programs.ts';
+import { SimLinstor } from '../../../simulator/linstor/sim-linstor.ts';
+import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import { storageCluster } from '../storage-cluster.ts';
 import type { MortalMachines } from './mortal-machines.ts';
 

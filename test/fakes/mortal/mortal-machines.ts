@@ -2,10 +2,10 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
+import { EtcdCluster, type EtcdMember } from '../../../simulator/etcd/sim-etcd.ts';
+import { seededRandom } from '../../../simulator/seeded-random.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
-import { EtcdCluster, type EtcdMember } from '../../lab/etcd/sim-etcd.ts';
-import { seededRandom } from '../../lab/seeded-random.ts';
 
 export interface MortalMachine {
   readonly mac: MacAddress;

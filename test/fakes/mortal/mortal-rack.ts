@@ -1,5 +1,5 @@
-import { backupNameOf } from '../../../agent/backup/backup-name.ts';
-import type { ResetOptions } from '../../../agent/reset/run-reset.ts';
+import { backupNameOf } from '../../../agent/etcd/backup/backup-name.ts';
+import type { ResetOptions } from '../../../agent/node/reset/run-reset.ts';
 import type { Emit } from '../../../core/event.ts';
 import { faultFrom } from '../../../core/fault.ts';
 import { Journal } from '../../../core/journal/journal.ts';

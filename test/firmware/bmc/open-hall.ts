@@ -4,8 +4,8 @@ import { join, resolve } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import type { StampedEvent } from '../../../core/event.ts';
+import { labMachines } from '../../../simulator/lab-scenario.fixture.ts';
 import { boardLogin } from '../../interop/bmc/start-boards.ts';
-import { labMachines } from '../../lab/lab-scenario.fixture.ts';
 import { ProvisioningNetwork } from '../provisioning-network.ts';
 import type { RunningProgram } from '../running-program.ts';
 
@@ -39,7 +39,7 @@ export async function openHall(bmc: { readonly port: number } & Record<string, u
     cluster: { cni: 'flannel' },
     machines: [{ ...machine, disk: { serial: 'cp-1-disk-0' }, bmc: { address: '127.0.0.1', ...bmc } }],
     flux: {
-      manifest: resolve('test/lab/flux-install.yaml'),
+      manifest: resolve('simulator/flux-install.yaml'),
       source: { kind: 'OCIRepository', url: 'oci://registry.example/hall', tag: 'v1' },
     },
   };

@@ -5,8 +5,8 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
+import { startLoneNode } from '../../../simulator/lone-node.fixture.ts';
 import { probeCertificate } from '../../../talos/wire/probe-certificate.ts';
-import { startLoneNode } from '../../lab/lone-node.fixture.ts';
 
 const [net, host, port] = process.argv.slice(2);
 const { address } = await startLoneNode({ net: Number(net), talosVersion: 'v1.13.9', isInstalled: false, speed: 10 });

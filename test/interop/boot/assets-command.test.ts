@@ -6,8 +6,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeWorld } from '../../../bin/node-world.ts';
 import { runCli } from '../../../bin/run-cli.ts';
 import { peImage } from '../../../pxe/assets/pe.fixture.ts';
-import { renderDemoRackFile } from '../../lab/render-demo-rack-file.ts';
-import { SimFactory } from '../../lab/sim-factory.ts';
+import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
+import { SimFactory } from '../../../simulator/sim-factory.ts';
 
 const schematic = '376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba';
 let directory: string;

@@ -1,5 +1,5 @@
 /** PXE firmware that has just powered on: one DISCOVER as a broadcast, and a line for the first reply. */
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { packetOf } from '../../../pxe/decision/request.fixture.ts';
 import { encodeDhcp } from '../../../pxe/dhcp/encode-dhcp.ts';
 import { ovmfPxeDiscover } from '../../../pxe/ovmf-requests.fixture.ts';

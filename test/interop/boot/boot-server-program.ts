@@ -1,8 +1,8 @@
 /** The boot service as a program of its own, because a process lives in one network namespace and has one set of rights. */
 import { readFileSync } from 'node:fs';
-import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { faultFrom } from '../../../core/fault.ts';
 import type { Network } from '../../../core/ports.ts';
 import { type BootInterface, serveBoots } from '../../../pxe/index.ts';

@@ -3,7 +3,7 @@
  * starts the boot server with them as a user without rights. LISTEN_PID is the shell's, and then that of what it becomes.
  */
 import { spawn } from 'node:child_process';
-import { nativeSockets } from '../../../bin/platform/sockets/udp/native-sockets.ts';
+import { nativeSockets } from '../../../bin/adapters/sockets/udp/native-sockets.ts';
 
 const [ports = '', uki = '', ...named] = process.argv.slice(2);
 const native = await nativeSockets();

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { whyNotSigned } from '../../../pxe/assets/authenticode.ts';
 import { peImage } from '../../../pxe/assets/pe.fixture.ts';
 import { readUki } from '../../../pxe/assets/read-uki.ts';

@@ -1,5 +1,5 @@
 /** Broadcasts DHCP messages given as hex from port 68 of one address, and prints all that it hears there. */
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 
 const [address = '', port = '68', to = '255.255.255.255', toPort = '67', ...messages] = process.argv.slice(2);
 const onMessage = (bytes: Uint8Array) => {

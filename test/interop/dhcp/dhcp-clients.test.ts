@@ -5,8 +5,8 @@ import { parseMac } from '../../../core/values/mac-address.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import type { LeaseNetworkOptions } from '../../../pxe/dhcp-server/lease-network.ts';
 import { ovmfHttpDiscover, ovmfPxeDiscover, ovmfPxeRequest } from '../../../pxe/ovmf-requests.fixture.ts';
+import { optionOf, readDhcp, textOf } from '../../../simulator/network/dhcp-wire.ts';
 import type { RunningProgram } from '../../firmware/running-program.ts';
-import { optionOf, readDhcp, textOf } from '../../lab/network/dhcp-wire.ts';
 import { DhcpLab, linesOf, otherServerAddress, relayAddress, serverAddress, untilLine } from './dhcp-lab.ts';
 import { readPackets } from './read-packets.ts';
 

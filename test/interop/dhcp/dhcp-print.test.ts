@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { encodeDhcp } from '../../../pxe/dhcp/encode-dhcp.ts';
 import { type BootClass, bootClasses, discoverOf } from '../../../pxe/print-dhcp/boot-class.ts';
 import { printDhcp } from '../../../pxe/print-dhcp/print-dhcp.ts';
+import { optionOf, readDhcp, textOf } from '../../../simulator/network/dhcp-wire.ts';
 import { runCommand } from '../../firmware/run-command.ts';
 import type { RunningProgram } from '../../firmware/running-program.ts';
-import { optionOf, readDhcp, textOf } from '../../lab/network/dhcp-wire.ts';
 import { DhcpLab, linesOf, serverAddress } from './dhcp-lab.ts';
 import { installDhcpd } from './install-dhcpd.ts';
 

@@ -1,9 +1,9 @@
 /** Our DHCP service on real sockets as a program of its own, because a process lives in one network namespace only. */
 
-import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
-import { nodeRandom } from '../../../bin/platform/host/node-random.ts';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
+import { nodeRandom } from '../../../bin/adapters/host/node-random.ts';
 import { faultFrom } from '../../../core/fault.ts';
 import type { Network } from '../../../core/ports.ts';
 import { decideBoot } from '../../../pxe/decision/decide-boot.ts';

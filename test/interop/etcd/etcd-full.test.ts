@@ -2,13 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { defragmentPlan, type EtcdFile } from '../../../agent/defragment/defragment-plan.ts';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { defragmentPlan, type EtcdFile } from '../../../agent/etcd/defrag/defragment-plan.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
 import { seconds } from '../../../core/values/millis.ts';
+import { scaledClock } from '../../../simulator/time/scaled-clock.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
-import { scaledClock } from '../../lab/time/scaled-clock.ts';
 import { type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
 
 let directory: string;

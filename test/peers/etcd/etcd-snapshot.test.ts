@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { readEtcdSnapshot } from '../../../cluster/index.ts';
 import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { buildEtcd, buildEtcdutl } from './build-etcd.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { arrangeFlux, connectKube, type KubeClient, type KubeObject, parseManifests } from '../../../cluster/index.ts';
 import { millis } from '../../../core/values/millis.ts';
-import { runFlux } from '../../lab/kubernetes/flux/flux-controllers.ts';
-import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
-import { serveKube } from '../../lab/kubernetes/kube-server.ts';
-import { KubeStore } from '../../lab/kubernetes/objects/kube-store.ts';
+import { runFlux } from '../../../simulator/kubernetes/flux/flux-controllers.ts';
+import { serveKube } from '../../../simulator/kubernetes/kube-server.ts';
+import { KubeStore } from '../../../simulator/kubernetes/objects/kube-store.ts';
+import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { buildFlux, type FluxPrograms } from './build-flux.ts';
 import { type FluxCluster, startFluxCluster } from './start-flux-cluster.ts';
@@ -77,7 +77,7 @@ export async function startSimulatedFlux(): Promise<FluxPeer> {
   const ended = runFlux(store, { clock: nodeClock, signal: life.signal, moment: millis(200) });
   const kubeconfig = await credentials.kubeconfig(server.port);
   const client = connectKube(kubeconfig);
-  const release = readFileSync(new URL('../../lab/flux-install.yaml', import.meta.url), 'utf8');
+  const release = readFileSync(new URL('../../../simulator/flux-install.yaml', import.meta.url), 'utf8');
   const manifest = arrangeFlux(parseManifests(release, 'flux-install.yaml'), {
     cni: 'none',
     dnsDomain: 'cluster.local',

@@ -1,4 +1,4 @@
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { fluxObjects, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
 import type { Event } from '../../../core/event.ts';
 import { Journal } from '../../../core/journal/journal.ts';

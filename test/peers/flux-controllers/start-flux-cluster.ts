@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { arrangeFlux, connectKube, type KubeClient, type KubeObject, parseManifests } from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
 import { openTransport } from '../../../cluster/kube/wire/kube-transport.ts';
 import { millis } from '../../../core/values/millis.ts';
-import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
+import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import type { ControlPlanePrograms } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';
 import type { FluxPrograms } from './build-flux.ts';
@@ -81,7 +81,7 @@ export async function startFluxCluster(
 
 /** The manifest of the tests, with the release's definitions in place of those without a schema. */
 function withDefinitions(definitions: readonly KubeObject[]): readonly KubeObject[] {
-  const text = readFileSync(new URL('../../lab/flux-install.yaml', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../simulator/flux-install.yaml', import.meta.url), 'utf8');
   const standIn = parseManifests(text, 'flux-install.yaml');
   const names = new Set(definitions.map(({ metadata }) => metadata.name));
   const others = standIn.filter(

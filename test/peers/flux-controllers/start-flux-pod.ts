@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { dig, digList, digText, type KubeObject } from '../../../cluster/kube/kube-object.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { freePorts } from '../free-ports.ts';

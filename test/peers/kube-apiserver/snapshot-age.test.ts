@@ -2,11 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { nodeFiles } from '../../../bin/platform/files/node-files.ts';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { connectKube, readEtcdSnapshot } from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
+import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
-import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
 import { buildControlPlane } from './build-control-plane.ts';
 import { startControlPlane } from './start-control-plane.ts';
 

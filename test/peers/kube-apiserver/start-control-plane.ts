@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { KubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
+import type { KubeCredentials } from '../../fakes/kube-credentials.ts';
 import { freePorts } from '../free-ports.ts';
 import type { ControlPlanePrograms } from './build-control-plane.ts';
 

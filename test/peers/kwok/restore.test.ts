@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { holdControllers, releaseControllers } from '../../../agent/restore/controllers/hold-controllers.ts';
-import { volumesGate } from '../../../agent/restore/controllers/volumes-gate.ts';
+import { holdControllers, releaseControllers } from '../../../agent/recover/restore/controllers/hold-controllers.ts';
+import { volumesGate } from '../../../agent/recover/restore/controllers/volumes-gate.ts';
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import type { Step } from '../../../core/plan/step.ts';
 import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';

@@ -4,7 +4,7 @@ import { type KubeTransport, openTransport } from '../../../cluster/kube/wire/ku
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { handOffPlan } from '../../../installer/hand-off/hand-off-plan.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
-import { createKubeCredentials } from '../../lab/kubernetes/kube-credentials.ts';
+import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
-import { askHttp } from '../../../bin/platform/sockets/http/ask-http.ts';
-import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
+import { askHttp } from '../../../bin/adapters/sockets/http/ask-http.ts';
+import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
 import { runCli } from '../../../bin/run-cli.ts';
 import { readRackPlace } from '../../../bin/session/rack/read-rack-place.ts';
 import { kubeStateMetrics } from '../../../cluster/catalog/kube-state-metrics/kube-state-metrics.ts';
@@ -55,7 +55,7 @@ async function operator(components: readonly string[]) {
   const world = new CliWorld();
   const env = { ...world.env, RACKWRIGHT_REGISTRY_USER: login.user, RACKWRIGHT_REGISTRY_PASSWORD: login.password };
   Object.assign(world, { askHttp, openHttp, env });
-  const files = { rack, pins: '', install: readFileSync('test/lab/flux-install.yaml', 'utf8') };
+  const files = { rack, pins: '', install: readFileSync('simulator/flux-install.yaml', 'utf8') };
   for (const [name, text] of Object.entries(files))
     await world.files.writeAtomically(`/work/${name}.yaml`, text, 0o644);
   const run = async (...words: string[]) => {

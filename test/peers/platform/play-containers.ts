@@ -1,4 +1,4 @@
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { catalog } from '../../../cluster/catalog/catalog.ts';
 import type { ReadyRule } from '../../../cluster/catalog/ready-rule.ts';
 import { objectReadiness } from '../../../cluster/delivery/object-readiness.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
-import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
+import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
 import { metallb } from '../../../cluster/catalog/metallb/metallb.ts';
 import {
   diffPlatform,

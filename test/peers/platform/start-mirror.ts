@@ -1,4 +1,4 @@
-import { nodeNetwork } from '../../../bin/platform/host/node-network.ts';
+import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { catalog } from '../../../cluster/catalog/catalog.ts';
 import { manifestName } from '../../../cluster/delivery/platform-artifacts.ts';
 import { encodeArtifact } from '../../../installer/artifact/encode-artifact.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { openHttp } from '../../../bin/platform/sockets/http/open-http.ts';
+import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
 import { orderService, readiness, renderTree } from '../../../cluster/index.ts';
 import type { FluxSource } from '../../../core/rack-spec/rack-spec.ts';
 import { pushServiceCharts } from '../../../installer/index.ts';

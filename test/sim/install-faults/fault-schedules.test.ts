@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { MachineFault } from '../../lab/scenario.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import type { MachineFault } from '../../../simulator/scenario.ts';
 import { describeRun, faultsOf } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { type SiteRun, startSite } from '../site/start-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };

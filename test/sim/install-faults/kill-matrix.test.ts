@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 
 /**

@@ -7,9 +7,9 @@ import { nodeWorld } from '../../../bin/node-world.ts';
 import { runCli } from '../../../bin/run-cli.ts';
 import type { StampedEvent } from '../../../core/event.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
-import type { DiskScenario, MachineScenario, RackScenario } from '../../lab/scenario.ts';
-import { type SimRack, startRack } from '../../lab/sim-rack.ts';
-import { shareTime } from '../../lab/time/shared-time.ts';
+import type { DiskScenario, MachineScenario, RackScenario } from '../../../simulator/scenario.ts';
+import { type SimRack, startRack } from '../../../simulator/sim-rack.ts';
+import { shareTime } from '../../../simulator/time/shared-time.ts';
 
 const speed = 10;
 const gigabyte = 10n ** 9n;
@@ -85,7 +85,7 @@ describe('the rack file of examples/three-nodes', () => {
     const shipped = await readFile('examples/three-nodes/rack.yaml', 'utf8');
     await writeFile(join(folder, 'rack.yaml'), onLoopback(shipped));
     await writeFile(join(folder, 'metal-amd64-uki.efi'), Buffer.alloc(200_000, 'UKI'));
-    await copyFile('test/lab/flux-install.yaml', join(folder, 'flux-install.yaml'));
+    await copyFile('simulator/flux-install.yaml', join(folder, 'flux-install.yaml'));
     const scenario: RackScenario = {
       machines: [
         serverOf(1, disk({ name: 'nvme0n1', serial: 'S64FNX0R900001' })),

@@ -8,9 +8,9 @@ import { parse } from 'yaml';
 import { nodeWorld } from '../../../bin/node-world.ts';
 import { runCli } from '../../../bin/run-cli.ts';
 import { type MachineListReport, machineListReport, machineReport } from '../../../core/machines/machine-report.ts';
+import { type Lab, startLab } from '../../../simulator/lab.fixture.ts';
+import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
-import { type Lab, startLab } from '../../lab/lab.fixture.ts';
-import { renderDemoRackFile } from '../../lab/render-demo-rack-file.ts';
 
 /** The commands that look at machines, as an operator types them, before three machines that wait in maintenance mode. */
 describe('get machines and describe machine', () => {
@@ -149,7 +149,7 @@ describe('get machines and describe machine', () => {
   });
 
   it('names the machines of a rack file, holds strangers, and keeps what it saw with that rack', async () => {
-    const fluxManifestPath = resolve('test/lab/flux-install.yaml');
+    const fluxManifestPath = resolve('simulator/flux-install.yaml');
     const ports = { dhcp: 1, proxyDhcp: 2, tftp: 3, http: 4 };
     const file = renderDemoRackFile({ ukiPath: 'talos.efi', fluxManifestPath, ports }).replaceAll('127.77.', '127.98.');
     const { items: known } = await list('--cached');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { visitSite, wipesOf } from '../site/visit-site.ts';
 
 const all = { controlPlanes: 1, workers: 1 };

@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { startLinstorController } from '../../lab/linstor/start-linstor.ts';
-import type { RackScenario } from '../../lab/scenario.ts';
+import { startLinstorController } from '../../../simulator/linstor/start-linstor.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import type { RackScenario } from '../../../simulator/scenario.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { startSite } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { parseTalosconfig, schematicId, type TalosKeys } from '../../../talos/index.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { startSite } from '../site/start-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };

@@ -8,11 +8,11 @@ import {
   orderForApply,
   parseManifests,
 } from '../../../cluster/index.ts';
+import { isReady } from '../../../simulator/kubernetes/node-object.ts';
+import { type Lab, startLab } from '../../../simulator/lab.fixture.ts';
+import type { LabWish } from '../../../simulator/lab-scenario.fixture.ts';
 import { type TalosClient } from '../../../talos/index.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
-import { isReady } from '../../lab/kubernetes/node-object.ts';
-import { type Lab, startLab } from '../../lab/lab.fixture.ts';
-import type { LabWish } from '../../lab/lab-scenario.fixture.ts';
 
 let lab: Lab | undefined;
 let kube: KubeClient | undefined;
@@ -79,7 +79,7 @@ describe('a simulated rack', () => {
     await on.eventually(() => client.bootstrap());
     expect((await stage(on, 'cp-1', 'running')).unmetConditions.join()).toContain('nodeReady');
     const api = await open(client);
-    const release = await readFile('test/lab/flux-install.yaml', 'utf8');
+    const release = await readFile('simulator/flux-install.yaml', 'utf8');
     const objects = arrangeFlux(parseManifests(release, 'install.yaml'), { cni: 'none', dnsDomain: 'cluster.local' });
     const { source, kustomization } = fluxObjects({
       kind: 'OCIRepository',

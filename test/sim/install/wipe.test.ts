@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { visitSite, wipesOf, withFault } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { connectKube, dig, isCordoned, isOutOfService } from '../../../cluster/index.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { type SimAilment, spareTimeServer } from '../../lab/node/ailments.ts';
+import { type SimAilment, spareTimeServer } from '../../../simulator/node/ailments.ts';
 import { expectExit } from '../site/expect-exit.ts';
 import { followRunbook } from '../site/follow-runbook.ts';
 import type { Site } from '../site/start-site.ts';

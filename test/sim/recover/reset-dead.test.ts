@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 
 const size = { controlPlanes: 3, workers: 1 };

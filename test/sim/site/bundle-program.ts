@@ -8,7 +8,7 @@ import { bundle } from '../../../packaging/bundle.ts';
  */
 export async function setup(): Promise<() => Promise<void>> {
   const folder = await mkdtemp(join(resolve('dist'), 'lab-'));
-  await bundle(folder, 'test/sim/site/rackwright-in-lab.ts');
+  await bundle(folder, 'bin/demo/simulated-rackwright.ts');
   // Whatever process of a test starts a site finds it there.
   process.env['RACKWRIGHT_LAB_PROGRAM'] = folder;
   return () => rm(folder, { recursive: true, force: true });

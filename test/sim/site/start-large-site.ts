@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { largeRack } from '../../lab/large-rack.ts';
+import { largeRack } from '../../../simulator/large-rack.ts';
 import { type Site, startSite } from './start-site.ts';
 
 /** That of the network of a large rack: one stands at a time, and not beside the suite `sim`. */
@@ -25,7 +25,7 @@ export function startLargeSite({
     },
     httpPort: 23_000 + number,
     ukiPath: 'talos.efi',
-    fluxManifestPath: resolve('test/lab/flux-install.yaml'),
+    fluxManifestPath: resolve('simulator/flux-install.yaml'),
   });
   const text = stringify({ ...rackFile, name: 'demo', talos: { version: 'v1.13.8' } });
   return startSite({ ...wish, number, change: () => scenario, changeFile: () => text });

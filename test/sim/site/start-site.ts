@@ -5,15 +5,15 @@ import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { nodeClock } from '../../../bin/platform/host/node-clock.ts';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import type { StampedEvent } from '../../../core/event.ts';
 import type { Clock } from '../../../core/ports.ts';
-import { demoScenario } from '../../lab/demo-rack.ts';
-import { renderDemoRackFile } from '../../lab/render-demo-rack-file.ts';
-import type { RackScenario } from '../../lab/scenario.ts';
-import { maintenanceIdentity } from '../../lab/sim-pki.ts';
-import { type SimRack, startRack } from '../../lab/sim-rack.ts';
-import { realTime, shareTime } from '../../lab/time/shared-time.ts';
+import { demoScenario } from '../../../simulator/demo-rack.ts';
+import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
+import type { RackScenario } from '../../../simulator/scenario.ts';
+import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
+import { type SimRack, startRack } from '../../../simulator/sim-rack.ts';
+import { realTime, shareTime } from '../../../simulator/time/shared-time.ts';
 
 export interface SiteRun {
   /** `null` when a signal ended it. */
@@ -57,8 +57,8 @@ interface RunWishes {
 }
 
 /** Where bundle-program.ts has put it. */
-const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/test/sim/site');
-const program = join(programFolder, 'rackwright-in-lab.js');
+const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/bin/demo');
+const program = join(programFolder, 'simulated-rackwright.js');
 
 /** Most commands are gone before optimised code pays, and the threads that make it take the processor from the next test. */
 const shortLived = ['--no-opt', '--no-maglev', '--single-threaded'];
@@ -120,14 +120,14 @@ export async function startSite(options: {
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-site-'));
   await writeFile(join(folder, 'talos.efi'), Buffer.alloc(400_000, 'UKI'));
   const ports = { dhcp: 20_000 + number, proxyDhcp: 21_000 + number, tftp: 22_000 + number, http: 23_000 + number };
-  const fluxManifestPath = resolve('test/lab/flux-install.yaml');
+  const fluxManifestPath = resolve('simulator/flux-install.yaml');
   const consoles = join(folder, 'consoles');
   const bmc = options.withBmc
     ? { port: 24_000 + number, identity: await maintenanceIdentity([], nodeClock), login: bmcLogin, consoles }
     : undefined;
   if (bmc !== undefined) await mkdir(consoles);
   // Where `ipmitool` is that of the simulated controllers.
-  const path = `${bmc === undefined ? '' : `${resolve('test/lab/bmc')}:`}${process.env['PATH']}`;
+  const path = `${bmc === undefined ? '' : `${resolve('simulator/bmc')}:`}${process.env['PATH']}`;
   const rackFile = renderDemoRackFile({
     ...{ ukiPath: 'talos.efi', fluxManifestPath, ports },
     ...(bmc && { bmc: { port: bmc.port, certificate: new X509Certificate(bmc.identity.cert).fingerprint256 } }),

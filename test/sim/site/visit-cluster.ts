@@ -1,6 +1,6 @@
 import { parse, stringify } from 'yaml';
+import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from './expect-exit.ts';
-import { type RackSize, resizeRackFile, resizeScenario } from './resize-rack.ts';
 import type { Site } from './start-site.ts';
 import { visitSite } from './visit-site.ts';
 

@@ -1,4 +1,4 @@
-import type { MachineFault, RackScenario } from '../../lab/scenario.ts';
+import type { MachineFault, RackScenario } from '../../../simulator/scenario.ts';
 import { type Site, startSite } from './start-site.ts';
 
 const speed = 20;

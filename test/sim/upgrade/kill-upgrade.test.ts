@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { connectKube, isCordoned } from '../../../cluster/index.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import type { Site, SiteRun } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 

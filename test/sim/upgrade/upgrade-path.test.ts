@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { minutes } from '../../../core/values/millis.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import type { Site, SiteRun } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { seconds } from '../../../core/values/millis.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import type { Site } from '../site/start-site.ts';
 import { visitSite, withFault } from '../site/visit-site.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 0 };

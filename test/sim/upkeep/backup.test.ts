@@ -1,8 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 0 };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineDifferences } from '../../../agent/index.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 
 const speed = 20;

@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { RackScenario } from '../../lab/scenario.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import type { RackScenario } from '../../../simulator/scenario.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { bmcLogin, type Site, type SiteRun, startSite } from '../site/start-site.ts';
 import { withFault } from '../site/visit-site.ts';
 

@@ -1,10 +1,10 @@
 import { rm } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { connectKube } from '../../../cluster/index.ts';
+import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { connectTalos } from '../../../talos/index.ts';
 import { parseTalosconfig } from '../../../talos/keys/client-files/parse-talosconfig.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { type RackSize, resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import type { Site } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import type { StatusLine } from '../../../core/status-line.ts';
 import { minutes } from '../../../core/values/millis.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { startSite } from '../site/start-site.ts';
 
 const size = { controlPlanes: 3, workers: 1 };

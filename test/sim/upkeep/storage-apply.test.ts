@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { connectKube, readStorage } from '../../../cluster/index.ts';
-import { SimDisk } from '../../lab/disk/sim-disk.ts';
-import { startLinstor } from '../../lab/linstor/start-linstor.ts';
+import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
+import { startLinstor } from '../../../simulator/linstor/start-linstor.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { resizeRackFile, resizeScenario } from '../site/resize-rack.ts';
 import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 2 };

@@ -1,8 +1,8 @@
+import { corruptMembers } from '../../../../rack/access/corrupt-members.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { corruptMemberPlan } from '../../../mend-member/corrupt-member-plan.ts';
-import { corruptMembers } from '../../../mend-member/corrupt-members.ts';
-import { memberSite } from '../../../mend-member/member-site.ts';
+import { corruptMemberPlan } from '../../../etcd/member/corrupt-member-plan.ts';
+import { memberSite } from '../../../etcd/member/member-site.ts';
 import { told } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';

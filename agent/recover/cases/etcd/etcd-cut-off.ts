@@ -1,6 +1,6 @@
 import { type Millis, minutes } from '../../../../core/values/millis.ts';
 import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine.ts';
-import { runReboot } from '../../../reboot/run-reboot.ts';
+import { runReboot } from '../../../power/reboot/run-reboot.ts';
 import { told } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';

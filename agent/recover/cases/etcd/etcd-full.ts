@@ -1,6 +1,6 @@
+import { corruptMembers } from '../../../../rack/access/corrupt-members.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
-import { proposeDefragment } from '../../../defragment/propose-defragment.ts';
-import { corruptMembers } from '../../../mend-member/corrupt-members.ts';
+import { proposeDefragment } from '../../../etcd/defrag/propose-defragment.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 

@@ -1,4 +1,4 @@
-import { runReboot } from '../../../reboot/run-reboot.ts';
+import { runReboot } from '../../../power/reboot/run-reboot.ts';
 import { told } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';

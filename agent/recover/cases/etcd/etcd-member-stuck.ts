@@ -1,7 +1,7 @@
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { memberSite } from '../../../mend-member/member-site.ts';
-import { stuckMemberPlan } from '../../../mend-member/stuck-member-plan.ts';
+import { memberSite } from '../../../etcd/member/member-site.ts';
+import { stuckMemberPlan } from '../../../etcd/member/stuck-member-plan.ts';
 import { told } from '../../../status/cluster-facts.ts';
 import { type EtcdSeat, etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';

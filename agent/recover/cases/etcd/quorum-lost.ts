@@ -1,7 +1,7 @@
-import { runRestore } from '../../../restore/run-restore.ts';
 import { isSilent, told } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
+import { runRestore } from '../../restore/run-restore.ts';
 
 /** No majority of etcd is left, and none comes back by itself: etcd begins anew from what is known of it. */
 export const quorumLost: RecoveryCase = {

@@ -1,0 +1,92 @@
+import { faultFrom } from '../../core/fault.ts';
+import { type Millis, millis, minutes } from '../../core/values/millis.ts';
+import { parseTimestamp } from '../../core/values/timestamp.ts';
+import { readIdentities } from '../../rack/memory/sealed/age-identities.ts';
+import type { OpenRack } from '../../rack/run/open-rack.ts';
+import { backupSite, backupsIn } from '../etcd/backup/backup-site.ts';
+import { rackBucket } from '../etcd/backup/bucket/rack-bucket.ts';
+import { type DrillPorts, drillRestore } from '../etcd/backup/drill/drill-restore.ts';
+import { recallDrill } from '../etcd/backup/drill/last-drill.ts';
+import { findNewestBackup } from '../etcd/backup/list-backups.ts';
+import { settleBackup } from '../etcd/backup/settle-backup.ts';
+
+const hour = minutes(60);
+/** After one that failed. */
+const tryAgainAfter: Millis = minutes(15);
+/** The clock of this computer may be set while we sleep. */
+const longestSleep: Millis = minutes(15);
+const drillEvery = 7 * 24 * hour;
+
+/** Backs up a rack as often as its rack file says, until the signal aborts, and tries the newest one once a week. Never throws for what others do. */
+export async function keepBackups(
+  rack: OpenRack,
+  ports: Pick<DrillPorts, 'inScratchFolder'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { options, ports: rackPorts } = rack;
+  const { clock } = rackPorts;
+  const { spec } = options.rackFile;
+  const { emit, stateDirectory } = options;
+  if (spec.backups === undefined) {
+    emit({ type: 'plan.doubted', reason: 'The rack file does not speak of backups, so that none are taken.' });
+    return;
+  }
+  const every = spec.backups.everyHours * hour;
+  const since = (at: string | undefined) => clock.now().getTime() - (parseTimestamp(at ?? '') ?? 0);
+  const of = { rack: spec.name, folder: backupsIn(stateDirectory) };
+  const isOver = () => signal.aborted;
+  /** The backup that was tried, or could not be. */
+  let tried: string | undefined;
+  while (!isOver()) {
+    const newest = await findNewestBackup(of, rackPorts);
+    if (newest !== undefined) emit({ type: 'backup.found', ...newest });
+    const due = every - since(newest?.takenAt);
+    try {
+      if (due <= 0) {
+        await backUpOnce(rack, signal);
+        continue;
+      }
+      if (newest !== undefined && newest.path !== tried) {
+        tried = newest.path;
+        await drillIfDue(rack, ports, signal);
+      }
+      await clock.sleep(millis(Math.min(due, longestSleep)), signal);
+    } catch (thrown) {
+      if (isOver()) return;
+      emit({ type: 'plan.doubted', reason: faultFrom(thrown).message });
+      await clock.sleep(tryAgainAfter, signal);
+    }
+  }
+}
+
+async function drillIfDue(
+  { options, ports: rackPorts }: OpenRack,
+  ports: Pick<DrillPorts, 'inScratchFolder'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { stateDirectory, identityPath, rackFile } = options;
+  const last = await recallDrill(stateDirectory, rackPorts.files);
+  const age = rackPorts.clock.now().getTime() - (parseTimestamp(last?.at ?? '') ?? 0);
+  if (age < drillEvery) return;
+  const identities = await readIdentities(identityPath, rackPorts.files);
+  const of = { rack: rackFile.spec.name, folder: backupsIn(stateDirectory) };
+  await drillRestore({ ...of, stateDirectory, identities, signal }, { ...rackPorts, ...ports });
+}
+
+async function backUpOnce(rack: OpenRack, signal: AbortSignal): Promise<void> {
+  const { options, ports } = rack;
+  const { emit, stateDirectory, rackFile } = options;
+  const { spec } = rackFile;
+  const backup = await backupSite(rack).take(signal);
+  const keep = spec.backups?.keep ?? {};
+  await settleBackup(
+    {
+      ...{ rack: spec.name, backup, folder: backupsIn(stateDirectory), keep, signal },
+      ...{ openBucket: () => rackBucket({ ...options, spec }, ports), keepCopies: keep, stateDirectory },
+      tell: (what, path) => emit({ type: 'file.written', path, what: told[what] }),
+    },
+    ports,
+  );
+}
+
+const told = { copied: 'is the copy of that backup', removed: 'was an old backup, and is removed' } as const;

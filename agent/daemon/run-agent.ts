@@ -1,0 +1,35 @@
+import type { ExitCode } from '../../core/fault.ts';
+import type { StatusLine } from '../../core/status-line.ts';
+import type { RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
+import { runOnRack } from '../../rack/run/run-on-rack.ts';
+import type { DrillPorts } from '../etcd/backup/drill/drill-restore.ts';
+import { keepBackups } from './keep-backups.ts';
+import { tellWebhook } from './tell-webhook.ts';
+import { watchCluster } from './watch-cluster.ts';
+
+export interface AgentOptions extends RackOptions {
+  /** How the cluster is, and whether it is as the rack file says. */
+  readonly look: () => Promise<readonly StatusLine[]>;
+}
+
+/**
+ * Looks after a cluster until somebody leaves, or wants to work on the rack himself: answers machines that boot, watches, and takes backups.
+ * Writes on no machine. Never throws.
+ */
+export const runAgent = (
+  options: AgentOptions,
+  ports: RackPorts & Pick<DrillPorts, 'inScratchFolder'>,
+): Promise<ExitCode> =>
+  runOnRack(options, ports, ({ pause: signal, emit, look, stateDirectory, rackFile }) => ({
+    steps: async () => [],
+    async work(rack) {
+      const { name, agent } = rackFile.spec;
+      const webhook = agent?.webhook === undefined ? undefined : { url: agent.webhook, rack: name, stateDirectory };
+      const tell = webhook && ((troubles: readonly StatusLine[]) => tellWebhook(webhook, troubles, ports));
+      await Promise.all([
+        watchCluster({ look, tell, emit, clock: ports.clock, signal }),
+        keepBackups(rack, ports, signal),
+      ]);
+      return { kind: 'done', what: 'looks after the cluster no more' };
+    },
+  }));

@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeClient, KubeObject } from '../../cluster/index.ts';
+import type { UseKube } from '../../rack/access/cluster-access.ts';
+import { applyStep } from '../../test/fakes/apply-step.ts';
+import { cordonForUpgrade, failureMark, uncordonAfterUpgrade } from './cordon.ts';
+
+const ours = { 'rackwright.dev/cordoned-for': 'upgrade' };
+const failed = { ...ours, [failureMark]: 'it fell back' };
+
+function clusterWith(annotations: object, unschedulable: boolean) {
+  const applied: KubeObject[] = [];
+  const client = {
+    get: async () => ({ metadata: { name: 'w-1', annotations }, spec: { unschedulable } }),
+    apply: async (object: KubeObject) => void applied.push(object),
+  } as unknown as KubeClient;
+  const kube: UseKube = (use) => use(client);
+  return { applied, kube };
+}
+
+describe('the cordon of an upgrade', () => {
+  it('only marks a node that somebody else has cordoned, so that giving it back leaves their cordon', async () => {
+    const { applied, kube } = clusterWith({}, true);
+    await applyStep(cordonForUpgrade('w-1', kube, []));
+    expect(applied).toEqual([{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'w-1', annotations: ours } }]);
+  });
+
+  it('keeps what a node says of its failed upgrade when it is cordoned once more', async () => {
+    const { applied, kube } = clusterWith(failed, false);
+    await applyStep(cordonForUpgrade('w-1', kube, []));
+    expect(applied).toMatchObject([{ metadata: { annotations: failed }, spec: { unschedulable: true } }]);
+  });
+
+  it('is lifted from such a node only by who has mended it, and not by settings, a reboot or the power of the rack', async () => {
+    const { kube } = clusterWith(failed, true);
+    const verdict = (wish: object) =>
+      uncordonAfterUpgrade('w-1', kube, [], wish).check(
+        { uncertain: false, confirmed: false },
+        new AbortController().signal,
+      );
+    expect([(await verdict({})).kind, (await verdict({ isMended: true })).kind]).toEqual(['done', 'todo']);
+  });
+});

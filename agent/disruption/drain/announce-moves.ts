@@ -1,0 +1,26 @@
+import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { Budget } from './budget.ts';
+import { judgeMoves } from './judge-moves.ts';
+import type { Pod } from './pod.ts';
+
+/** Says before anybody is asked which pods cannot leave these machines unnoticed. */
+export async function announceMoves(
+  { cluster, options: { emit, stop } }: Pick<OpenRack, 'cluster' | 'options'>,
+  machines: readonly MachineSpec[],
+): Promise<void> {
+  if (machines.length === 0) return;
+  const workloads = await cluster.kube(async (client: KubeClient) => {
+    const list = <Kind extends KubeObject>(apiVersion: string, kind: string) =>
+      client.list(apiVersion, kind, undefined, stop) as Promise<readonly Kind[]>;
+    const [pods, budgets, volumes] = await Promise.all([
+      list<Pod>('v1', 'Pod'),
+      list<Budget>('policy/v1', 'PodDisruptionBudget'),
+      list<KubeObject>('v1', 'PersistentVolume'),
+    ]);
+    return { pods, budgets, volumes };
+  });
+  const names = machines.map(({ name }) => name);
+  for (const reason of judgeMoves(workloads, names)) emit({ type: 'plan.doubted', reason });
+}

@@ -1,0 +1,50 @@
+import { dig, digText, type KubeObject } from '../../../cluster/index.ts';
+import { type Budget, holding } from './budget.ts';
+import { mustLeave, ownersOf, type Pod, podName } from './pod.ts';
+
+export interface Workloads {
+  readonly pods: readonly Pod[];
+  readonly budgets: readonly Budget[];
+  readonly volumes: readonly KubeObject[];
+}
+
+/** What a drain of these nodes does to workloads, in sentences, the worst first; none when all of them can move unnoticed. */
+export function judgeMoves({ pods, budgets, volumes }: Workloads, nodes: readonly string[]): readonly string[] {
+  const podsOn = Map.groupBy(pods, ({ spec }) => spec?.nodeName);
+  const moving = nodes.flatMap((node) => (podsOn.get(node) ?? []).filter((pod) => mustLeave(pod, node)));
+  const replicas = Map.groupBy(pods, (pod) => ownersOf(pod)[0]?.uid);
+  const isOwnerless = (pod: Pod) => ownersOf(pod).length === 0;
+  const isBound = (pod: Pod) => claimsOf(pod).some((claim) => volumes.some((one) => isLocal(one) && isOf(one, claim)));
+  const isOnly = (pod: Pod) => {
+    const uid = ownersOf(pod)[0]?.uid;
+    return uid !== undefined && replicas.get(uid)?.length === 1;
+  };
+  const keepsHere = (pod: Pod) => pod.spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) ?? false;
+  const rows: readonly (readonly [fits: (pod: Pod) => boolean, says: string])[] = [
+    [isOwnerless, 'have nobody who starts them anew elsewhere, and end for good'],
+    [isBound, 'have their data on a disk of their machine, and are away while it is down'],
+    [(pod) => holding(budgets, pod).length > 0, 'are held by their disruption budget now, and the drain waits for it'],
+    [isOnly, 'are the only ones of their kind, and are missed while they move'],
+    [keepsHere, 'lose what they keep in an emptyDir'],
+  ];
+  return rows.flatMap(([fits, says]) => {
+    const some = moving.filter(fits).map(podName);
+    return some.length === 0 ? [] : [`Pods that ${says}: ${listOf(some)}.`];
+  });
+}
+
+const claimsOf = (pod: Pod): readonly string[] =>
+  (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
+    claim === undefined ? [] : [`${pod.metadata.namespace ?? 'default'}/${claim.claimName}`],
+  );
+
+const isLocal = (volume: KubeObject): boolean =>
+  dig(volume, 'spec', 'local') !== undefined || dig(volume, 'spec', 'hostPath') !== undefined;
+
+const isOf = (volume: KubeObject, claim: string): boolean =>
+  `${digText(volume, 'spec', 'claimRef', 'namespace') ?? ''}/${digText(volume, 'spec', 'claimRef', 'name') ?? ''}` ===
+  claim;
+
+const shown = 5;
+const listOf = (names: readonly string[]) =>
+  names.length <= shown ? names.join(', ') : `${names.slice(0, shown).join(', ')} and ${names.length - shown} others`;

@@ -1,0 +1,37 @@
+import { faultFrom } from '../../../core/fault.ts';
+import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
+import { readVitals } from '../../../talos/index.ts';
+
+interface ApiSite {
+  readonly spec: Pick<RackSpec, 'machines'>;
+  readonly cluster: Pick<ClusterAccess, 'talos'>;
+}
+
+/**
+ * Another API server is ready when that of a control plane goes down: a node is Ready, and its etcd well, also while its own crashes.
+ * None for a worker, nor for the only control plane, whose outage `etcd-majority` asks for.
+ */
+export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }: ApiSite): readonly Gate[] {
+  const others = role === 'worker' ? [] : spec.machines.filter((one) => one.role === role && one.name !== name);
+  const problemOf = (entry: MachineSpec, signal: AbortSignal) =>
+    cluster
+      .talos(entry, (client) => readVitals(client, { signal }))
+      .then(({ staticPods }) => {
+        const server = staticPods.find((pod) => pod.name === 'kube-system/kube-apiserver');
+        return server === undefined ? 'has none' : server.problem;
+      })
+      .catch((thrown: unknown) => faultFrom(thrown).message);
+  const gate: Gate = {
+    id: 'api-survives',
+    title: 'Another API server is ready while a control plane is down',
+    hint: 'It is a pod in kube-system, named for its control plane: kubectl describe pod tells why it is not ready.',
+    async check(_found, signal) {
+      const problems = await Promise.all(others.map((entry) => problemOf(entry, signal)));
+      if (problems.includes(undefined)) return pass;
+      return wait(`no other API server is ready: ${others.map((one, at) => `${one.name} ${problems[at]}`).join('; ')}`);
+    },
+  };
+  return others.length === 0 ? [] : [gate];
+}

@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
+import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import { localVolume } from '../../../test/fakes/local-volume.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
+import { drbdGate } from './drbd-gate.ts';
+
+const disk = { path: '', sizeBytes: 0n, rotational: false, readOnly: false, signatures: [] };
+const machineWith = (...devices: string[]): TalosObservation => ({
+  ...{ ...inMaintenance, mode: 'configured', address: '10.0.0.1', links: [] },
+  disks: devices.map((name) => ({ ...disk, name })),
+});
+
+const healthy = 'view-resources-2-plus-tiebreaker';
+const service = { metadata: { name: 'linstor-controller', namespace: 'storage' } };
+
+/** Asks for n1. `resources`: what LINSTOR says of them in one look after the other; none: there is no LINSTOR. */
+async function ask(
+  resources: readonly unknown[],
+  {
+    devices = ['drbd1000'],
+    local = [],
+    offlineBecause,
+  }: { devices?: readonly string[]; local?: readonly KubeObject[]; offlineBecause?: string } = {},
+) {
+  const clock = new VirtualClock();
+  let looks = 0;
+  const client = {
+    list: async (_version: string, kind: string) =>
+      kind === 'Service' ? resources.slice(0, 1).map(() => service) : local,
+    async askService({ path }: { path: string }) {
+      if (path === '/v1/nodes') return linstorAnswer('nodes-online');
+      if (path === '/v1/view/storage-pools') return linstorAnswer('view-storage-pools');
+      return resources[Math.min(looks++, resources.length - 1)];
+    },
+  } as unknown as KubeClient;
+  const gate = drbdGate({ name: 'n1', kube: (use) => use(client), clock, offlineBecause });
+  const answer = await gate.check({ observation: machineWith(...devices) }, new AbortController().signal);
+  return { answer, looks, seconds: clock.monotonic() / 1000 };
+}
+
+const only = (...nodes: string[]) =>
+  (linstorAnswer(healthy) as { node_name: string }[]).filter(({ node_name }) => nodes.includes(node_name));
+
+describe('drbdGate', () => {
+  it('lets a machine with replicas go after 25 s in which LINSTOR showed good copies elsewhere', async () => {
+    expect(await ask([linstorAnswer(healthy)])).toEqual({ answer: { kind: 'pass' }, looks: 6, seconds: 25 });
+  });
+
+  it('waits as soon as one look shows trouble', async () => {
+    const { answer, looks } = await ask([linstorAnswer(healthy), linstorAnswer('view-resources-disconnected')]);
+    expect(answer).toEqual({ kind: 'wait', reason: expect.stringMatching(/^volume vol1: n1 does not say/) as string });
+    expect(looks).toBe(2);
+  });
+
+  it('stops for a device that LINSTOR does not know, also when its list is empty', async () => {
+    const fault = { code: 'agent/drbd-in-use', message: expect.stringContaining('drbd1001') as string };
+    expect((await ask([linstorAnswer(healthy)], { devices: ['drbd1000', 'drbd1001'] })).answer).toMatchObject({
+      fault,
+    });
+    expect((await ask([[]])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
+  });
+
+  it('wants a word of the operator for a volume that has its only copy there', async () => {
+    const alone = only('n1');
+    expect((await ask([alone])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
+    expect((await ask([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
+      kind: 'pass',
+      overridden: [{ check: 'drbd', says: 'vol1 has its only copy there', reason: 'a scratch volume' }],
+    });
+  });
+
+  it('wants that word for the volumes of a local pool, too', async () => {
+    const given = { devices: [], local: [localVolume('orders', 'n1'), localVolume('photos', 'n2')] };
+    expect((await ask([], given)).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
+    expect((await ask([], { ...given, offlineBecause: 'Postgres copies it' })).answer).toEqual({
+      kind: 'pass',
+      overridden: [{ check: 'drbd', says: 'shop/orders has its only copy there', reason: 'Postgres copies it' }],
+    });
+  });
+
+  it('refuses every machine with DRBD devices where there is no LINSTOR', async () => {
+    expect((await ask([])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
+    expect((await ask([], { devices: [] })).answer).toEqual({ kind: 'pass' });
+  });
+});

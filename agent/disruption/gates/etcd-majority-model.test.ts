@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { reasonNotToStop } from './etcd-majority-gate.ts';
+
+/** What a member of etcd can be; `full` votes, and raises an alarm. */
+const states = ['well', 'stopped', 'learner', 'full'] as const;
+type State = (typeof states)[number];
+
+/** Every cluster of so many members. Who of two in the same state comes first makes no difference. */
+const clustersOf = (count: number, from = 0): readonly (readonly State[])[] =>
+  count === 0
+    ? [[]]
+    : states.slice(from).flatMap((state, at) => clustersOf(count - 1, from + at).map((rest) => [state, ...rest]));
+
+/** An election as raft holds it: every voter that runs gives its vote, and more have to vote than do not. */
+function electsLeader(members: readonly State[], gone?: number): boolean {
+  const voters = members.flatMap((state, at) => (state === 'learner' ? [] : [{ state, at }]));
+  const votes = voters.filter(({ state, at }) => state !== 'stopped' && at !== gone).length;
+  return votes > voters.length - votes;
+}
+
+const entryOf = (at: number) =>
+  ({ name: `cp-${at + 1}`, role: 'controlplane', address: `10.0.0.${at + 1}`, disk: { serial: `${at}` } }) as const;
+
+/** What Talos answers for the members of such a cluster. */
+const answering =
+  (members: readonly State[]): AskTalos =>
+  async ({ name }, use) => {
+    const self = members.findIndex((_, at) => entryOf(at).name === name);
+    if (members[self] === 'stopped') throw new Error(`${name} did not answer`);
+    const needsLeader = (answer: unknown) => {
+      if (!electsLeader(members)) throw new Error('etcdserver: no leader');
+      return answer as never;
+    };
+    const listed = members.map((state, at) => ({
+      ...{ id: BigInt(at + 1), hostname: entryOf(at).name, peerUrls: [`https://${entryOf(at).address}:2380`] },
+      isLearner: state === 'learner',
+    }));
+    const alarms = members.flatMap((state, at) =>
+      state === 'full' ? [{ memberId: BigInt(at + 1), alarm: 'NOSPACE' }] : [],
+    );
+    return use({
+      etcdMembers: async () => needsLeader(listed),
+      etcdStatus: async () =>
+        ({ memberId: BigInt(self + 1), errors: [], ...(electsLeader(members) ? { leader: 1n } : {}) }) as never,
+      etcdAlarms: async () => needsLeader(alarms),
+    });
+  };
+
+describe('a member of etcd may go down', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])(
+    'of %i when all are well and can elect a leader without it, and in no other state of theirs',
+    async (count) => {
+      const { signal } = new AbortController();
+      const entries = Array.from({ length: count }, (_, at) => entryOf(at));
+      for (const members of clustersOf(count)) {
+        const cluster = await askEtcdCluster(entries, answering(members), signal);
+        const areWell = members.every((state) => state === 'well');
+        for (const [gone, { name }] of entries.entries()) {
+          const refusal = reasonNotToStop(cluster, name);
+          const told = `${name} of ${members.join(', ')}: ${refusal?.reason}`;
+          expect(refusal === undefined, told).toBe(areWell && electsLeader(members, gone));
+          // Nobody waits for what cannot come, and nobody gives up what can.
+          if (areWell && refusal !== undefined) expect(refusal.mayPass, told).toBe(false);
+          if (refusal?.mayPass === false) expect(count, told).toBeLessThan(3);
+        }
+      }
+    },
+  );
+});

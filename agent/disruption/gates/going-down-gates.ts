@@ -1,0 +1,50 @@
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import type { Gate } from '../../../core/plan/gate.ts';
+import type { Clock } from '../../../core/ports.ts';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
+import type { ClusterClaim } from '../../../rack/access/cluster-lock.ts';
+import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import type { BootEntries } from '../../../talos/index.ts';
+import type { Allowances } from './allowances.ts';
+import { bootEntryGate } from './boot-entry-gate.ts';
+import { drbdGate } from './drbd-gate.ts';
+import { etcdMajorityGate } from './etcd-majority-gate.ts';
+import { oneControlPlaneGate } from './one-control-plane-gate.ts';
+import { neighboursGate } from './workloads/neighbours-gate.ts';
+
+export interface GoingDownSite extends Allowances {
+  readonly spec: Pick<RackSpec, 'machines'>;
+  readonly cluster: Pick<ClusterAccess, 'kube'>;
+  readonly claim: Pick<ClusterClaim, 'gate'>;
+  readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
+}
+
+/** What a machine says of itself right before it goes down. */
+export interface GoingDown {
+  readonly observation: TalosObservation;
+  readonly entries: BootEntries;
+  /** Another system was written by us and waits for its boot. */
+  readonly isWritten: boolean;
+}
+
+/** The table of what has to hold when a machine of a running cluster goes down for a while and comes back; asked in this order. `beside`: those that go down with it, itself among them. */
+export function goingDownGates(
+  { name, role }: MachineSpec,
+  site: GoingDownSite,
+  beside: readonly string[] = [name],
+): readonly Gate<GoingDown>[] {
+  const { kube } = site.cluster;
+  const controlPlanes = site.spec.machines.filter((entry) => entry.role === 'controlplane').map((entry) => entry.name);
+  return [
+    // It looks for half a minute: what the others say has to be fresh when the machine goes down.
+    drbdGate({ ...site, name, kube }),
+    bootEntryGate(name),
+    ...(role === 'controlplane'
+      ? [etcdMajorityGate({ ...site, name }), oneControlPlaneGate(name, controlPlanes, kube)]
+      : []),
+    neighboursGate(beside, kube),
+    site.claim.gate,
+  ];
+}

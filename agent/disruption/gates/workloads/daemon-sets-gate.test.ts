@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeClient } from '../../../../cluster/index.ts';
+import { pass, wait } from '../../../../core/plan/gate.ts';
+import { daemonSetsGate } from './daemon-sets-gate.ts';
+
+const ready = (status: string) => ({ conditions: [{ type: 'Ready', status }] });
+const pod = (nodeName: string, status: string, kind = 'DaemonSet') => ({
+  metadata: { name: 'cilium', namespace: 'net', ownerReferences: [{ kind }] },
+  spec: { nodeName },
+  status: ready(status),
+});
+const nodes = Object.entries({ a: 'True', b: 'True', dead: 'Unknown' }).map(([name, status]) => ({
+  kind: 'Node',
+  metadata: { name },
+  spec: { unschedulable: name === 'a' },
+  status: ready(status),
+}));
+
+function ask(where: Parameters<typeof daemonSetsGate>[0], ...pods: ReturnType<typeof pod>[]) {
+  const client = {
+    list: async (_: string, kind: string) => (kind === 'Pod' ? pods : nodes),
+    podsOn: async (name: string) => pods.filter(({ spec }) => spec.nodeName === name),
+  };
+  return daemonSetsGate(where, (use) => use(client as unknown as KubeClient)).check(
+    undefined,
+    new AbortController().signal,
+  );
+}
+
+describe('pods were sent to a node that was Ready, and had no network yet', () => {
+  it('a node gets pods again when its own DaemonSets are ready', async () => {
+    expect(await ask({ on: 'a' }, pod('a', 'False'))).toEqual(wait('net/cilium on a is not ready'));
+    expect(await ask({ on: 'a' }, pod('a', 'True'), pod('a', 'False', 'Job'), pod('b', 'False'))).toEqual(pass);
+  });
+
+  it('the only node that takes pods gets them at once: its DaemonSets may wait for one of them', async () => {
+    expect(await ask({ on: 'b' }, pod('b', 'False'))).toEqual(pass);
+  });
+
+  it('a node is emptied when those of the nodes are ready that take its pods', async () => {
+    expect(await ask({ beside: ['a'] }, pod('b', 'False'))).toEqual(wait('net/cilium on b is not ready'));
+    expect(await ask({ beside: ['a'] }, pod('a', 'False'), pod('dead', 'False'))).toEqual(pass);
+  });
+});

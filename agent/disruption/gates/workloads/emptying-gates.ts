@@ -1,0 +1,14 @@
+import type { Gate } from '../../../../core/plan/gate.ts';
+import type { UseKube } from '../../../../rack/access/cluster-access.ts';
+import { daemonSetsGate } from './daemon-sets-gate.ts';
+import { neighboursGate } from './neighbours-gate.ts';
+import { otherStorageGate } from './other-storage-gate.ts';
+import { rolloutGate } from './rollout-gate.ts';
+
+/** The table of what has to hold before pods are sent away from these machines; asked in this order. */
+export const emptyingGates = (beside: readonly string[], kube: UseKube): readonly Gate[] => [
+  neighboursGate(beside, kube),
+  daemonSetsGate({ beside }, kube),
+  otherStorageGate(kube),
+  rolloutGate(kube),
+];

@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest';
+import type { KubeClient } from '../../../cluster/index.ts';
+import type { Journal } from '../../../core/journal/journal.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { StorageRack } from '../../../test/fakes/storage-rack.ts';
+import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
+import { nodeAddPlan } from '../../node/add/node-add-plan.ts';
+import { rackOnPlan } from '../../power/rack/rack-plans.ts';
+import { rebootPlan } from '../../power/reboot/run-reboot.ts';
+import { proposeInService } from '../../recover/out-of-service/propose-service.ts';
+import { settingsPlan } from '../../upgrade/config/settings-plan.ts';
+import { unseenReturns, volumesAfterReturn } from './volumes-after-return.ts';
+
+const { spec, client, linstor, clock } = new StorageRack({ pools: [{ model: 'a' }] });
+linstor.volumes.make('orders', 'data', ['n2', 'n3']);
+linstor.volumes.withoutDisk.set('orders n3', 'detached');
+const entry = spec.machines[0]!;
+const kube = <T>(use: (client: KubeClient) => T) => use(client);
+const site = { spec, clock, cluster: { kube }, claim: { step: { id: 'claim' } } };
+const watch = { rack: () => ({ machines: new Map() }) };
+const rack = {
+  ...site,
+  watch,
+  options: { rackFile: { spec }, stateDirectory: '/state' },
+  ports: { clock },
+} as unknown as OpenRack;
+
+it.each<[string, () => Plan | Promise<Plan>]>([
+  ['a reboot', () => rebootPlan(rack, entry)],
+  ['a boot for settings', () => settingsPlan([{ entry, differences: [], isCordoned: true }], site as never)],
+  ['a return to service', async () => (await proposeInService(rack, entry, {} as never)).plan()],
+  ['rack on', () => rackOnPlan({ workers: [], controlPlanes: [{ entry, power: {} as never }], kube, clock }, true)],
+])('%s does not end while a volume is not whole, also one without a part on the machine', async (_what, plan) => {
+  const [before, last] = (await plan()).slice(-2);
+  expect(last?.after).toEqual([before?.id]);
+  await expect(applyStep(last!)).rejects.toThrow('orders: the copy on n3 is Diskless');
+});
+
+it('node add waits for all volumes where the machine has copies from before, and for none where it is new', async () => {
+  const installing = { spec, kube, machine: () => ({ entry, clock, gates: [] }), talosconfig: {} };
+  const [nodes, fresh, returned] = nodeAddPlan(installing as never, spec.machines.slice(0, 2)).slice(-3);
+  expect(returned?.after).toEqual([nodes?.id]);
+  await expect(applyStep(returned!)).rejects.toThrow('orders: the copy on n3 is Diskless');
+  expect(await fresh?.check({} as never, new AbortController().signal)).toEqual({ kind: 'done' });
+});
+
+const cutOff = JSON.stringify(linstorAnswer('view-resources-disconnected'));
+
+it.each<[RegExp, unknown, unknown]>([
+  [/tells of no node/, [], []],
+  [/calls n1 OFFLINE/, [{ name: 'n1', connection_status: 'OFFLINE' }], []],
+  [
+    /StandAlone; .* storage repair/,
+    linstorAnswer('nodes-online'),
+    JSON.parse(cutOff.replace('Connecting', 'StandAlone')),
+  ],
+])('waits with %s', async (reason, nodes, resources) => {
+  const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
+  const saying: KubeClient = { ...client, askService: async ({ path }) => answers[path] ?? [] };
+  const [step] = volumesAfterReturn('n1', { spec, kube: (use) => use(saying) }, []);
+  await expect(applyStep(step!)).rejects.toThrow(reason);
+});
+
+it('looks without pools in the rack file, too, unless its Talos is known to have no DRBD', () => {
+  const steps = (talos: object) =>
+    volumesAfterReturn('n1', { spec: { machines: [], talos: { version: 'v1.13.9', ...talos } }, kube }, []).length;
+  expect([steps({}), steps({ installer: 'registry.lab/talos' })]).toEqual([0, 1]);
+});
+
+it('leaves the look to the next run when one ends before it', () => {
+  const entries = ['uncordon/n1', 'volumes-whole/n1', 'uncordon/n2'].map((step) => ({
+    record: { type: 'step.started', step },
+  }));
+  expect(unseenReturns(spec, { entries } as unknown as Journal)).toEqual(['n2']);
+});

@@ -1,0 +1,33 @@
+import type { EtcdSnapshot } from '../../../cluster/index.ts';
+import { type Fault, faultFrom } from '../../../core/fault.ts';
+import type { Clock } from '../../../core/ports.ts';
+import { type AskMember, chooseMembers, type SnapshotSource } from './choose-members.ts';
+import { keepSnapshot, type SnapshotPlace } from './keep-snapshot.ts';
+import type { BackupPorts } from './read-backup.ts';
+
+export interface BackupJob extends SnapshotPlace {
+  readonly ask: AskMember;
+}
+
+export interface EtcdBackup extends EtcdSnapshot {
+  readonly path: string;
+  readonly from: SnapshotSource;
+}
+
+/** Takes a snapshot of etcd and keeps it. Of several control planes the next is asked when one fails; the fault is that of the first. */
+export async function backUpEtcd(job: BackupJob, ports: BackupPorts & { readonly clock: Clock }): Promise<EtcdBackup> {
+  const controlPlanes = job.spec.machines.filter(({ role }) => role === 'controlplane');
+  let first: Fault | undefined;
+  for (const from of await chooseMembers(controlPlanes, job.ask, job.signal)) {
+    try {
+      const kept = await job.ask(from.entry, (client) =>
+        keepSnapshot({ machine: from.entry.name, pieces: client.etcdSnapshot({ signal: job.signal }) }, job, ports),
+      );
+      return { ...kept, from };
+    } catch (thrown) {
+      first ??= faultFrom(thrown);
+      if (job.signal.aborted) break;
+    }
+  }
+  throw first ?? new Error('a rack file has a control plane');
+}

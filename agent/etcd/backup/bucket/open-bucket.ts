@@ -1,0 +1,96 @@
+import { createHash } from 'node:crypto';
+import { defineFault } from '../../../../core/fault.ts';
+import type { Clock, HttpDownload, OpenHttp, ReadableFile } from '../../../../core/ports.ts';
+import type { BucketSettings } from '../../../../core/rack-spec/keys/backups.ts';
+import type { BucketLogin } from '../../../../rack/memory/sealed/bucket-login.ts';
+import { type BucketRequest, signRequest } from './sign-request.ts';
+
+const bucketRefused = defineFault<{ address: string; says: string }>('agent/bucket-refused', {
+  kind: 'operator',
+  title: ({ address, says }) => `The bucket does not do what it was asked for at ${address}: ${says}`,
+  state: () => 'Backups in the folder of this computer are as they were.',
+  remedy: () =>
+    'Look at backups.bucket of the rack file, and at what its access key may do; rackwright backup login seals another one.',
+});
+
+const bucketUnwell = defineFault<{ address: string; says: string }>('agent/bucket-unwell', {
+  kind: 'environment',
+  title: ({ address, says }) => `The S3 server is not well, asked for ${address}: ${says}`,
+  state: () => 'Backups in the folder of this computer are as they were.',
+  remedy: () => 'Try again later.',
+});
+
+/** Objects in an S3 bucket, by name. Every call may give fault `agent/bucket-refused`, `agent/bucket-unwell` or `platform/http-unanswered`. */
+export interface Bucket {
+  /** For people. */
+  readonly addressOf: (name: string) => string;
+  /** All that begin so. */
+  readonly names: (start: string, signal: AbortSignal) => Promise<readonly string[]>;
+  /** There whole, or not at all. */
+  readonly put: (name: string, file: ReadableFile, sha256: string, signal: AbortSignal) => Promise<void>;
+  readonly read: (name: string, signal: AbortSignal) => AsyncIterable<Uint8Array>;
+  /** Well, too, when there is none. */
+  readonly remove: (name: string, signal: AbortSignal) => Promise<void>;
+}
+
+const ofNothing = createHash('sha256').digest('hex');
+
+/** S3's API as all servers have it: ListObjectsV2, GetObject, PutObject (at most 5 GB) and DeleteObject, with the bucket in the path. */
+export function openBucket(
+  { endpoint, name: bucket, region }: BucketSettings,
+  login: BucketLogin,
+  { openHttp, clock }: { readonly openHttp: OpenHttp; readonly clock: Pick<Clock, 'now'> },
+): Bucket {
+  const addressOf = (name: string) => `${endpoint}/${bucket}/${name}`;
+  const ask = async (
+    asked: Pick<BucketRequest, 'method' | 'url'> & { readonly file?: ReadableFile; readonly bodySha256?: string },
+    signal: AbortSignal,
+  ): Promise<HttpDownload> => {
+    const { method, url, file, bodySha256 = ofNothing } = asked;
+    const headers = signRequest({ method, url, bodySha256 }, login, { region, at: clock.now() });
+    const answer = await openHttp({ method, url: url.href, headers, ...(file && { file }) }, signal);
+    if (answer.status >= 200 && answer.status < 300) return answer;
+    const says = saidBy(answer.status, await textOf(answer));
+    throw (answer.status >= 500 ? bucketUnwell : bucketRefused)({ address: `${url.origin}${url.pathname}`, says });
+  };
+  const urlOf = (name: string) => new URL(addressOf(name));
+  return {
+    addressOf,
+    async names(start, signal) {
+      const names: string[] = [];
+      for (let next: string | undefined = ''; next !== undefined; ) {
+        const url = new URL(`${endpoint}/${bucket}`);
+        url.search = new URLSearchParams({
+          'list-type': '2',
+          prefix: start,
+          ...(next && { 'continuation-token': next }),
+        }).toString();
+        const page = await textOf(await ask({ method: 'GET', url }, signal));
+        names.push(...[...page.matchAll(/<Key>([^<]*)<\/Key>/g)].map(([, name = '']) => name));
+        next = /<NextContinuationToken>([^<]+)</.exec(page)?.[1];
+      }
+      return names;
+    },
+    async put(name, file, sha256, signal) {
+      await textOf(await ask({ method: 'PUT', url: urlOf(name), file, bodySha256: sha256 }, signal));
+    },
+    async *read(name, signal) {
+      yield* (await ask({ method: 'GET', url: urlOf(name) }, signal)).body;
+    },
+    async remove(name, signal) {
+      await textOf(await ask({ method: 'DELETE', url: urlOf(name) }, signal));
+    },
+  };
+}
+
+/** `NoSuchBucket: The specified bucket does not exist (404)` */
+function saidBy(status: number, text: string): string {
+  const [code, message] = ['Code', 'Message'].map((tag) => new RegExp(`<${tag}>([^<]*)</${tag}>`).exec(text)?.[1]);
+  return `${[code, message].filter((part) => part).join(': ') || 'no reason was given'} (${status})`;
+}
+
+async function textOf({ body }: HttpDownload): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of body) chunks.push(chunk);
+  return Buffer.concat(chunks).toString();
+}

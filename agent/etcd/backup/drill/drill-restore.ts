@@ -1,0 +1,67 @@
+import { join } from 'node:path';
+import { defineFault } from '../../../../core/fault.ts';
+import type { Clock, InScratchFolder, RunProgram } from '../../../../core/ports.ts';
+import { findBackups, isMisdated, type StoredBackup } from '../list-backups.ts';
+import { openBackup } from '../open-backup.ts';
+import { type BackupPorts, readBackup } from '../read-backup.ts';
+import { type LastDrill, noteDrill } from './last-drill.ts';
+import { rememberingFailure } from './last-failure.ts';
+import { restoreFailed, restoreWithEtcd } from './restore-with-etcd.ts';
+
+const noBackupYet = defineFault<{ rack: string; folder: string }>('agent/no-backup-yet', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ rack, folder }) => `There is no backup of ${rack} in ${folder}`,
+  state: () => 'Nothing was tried.',
+  remedy: () => 'Take one with rackwright backup etcd, or bring one from the bucket with rackwright backup fetch.',
+});
+
+export interface DrillRestore {
+  readonly rack: string;
+  readonly folder: string;
+  readonly stateDirectory: string;
+  readonly identities: readonly string[];
+  readonly signal: AbortSignal;
+}
+
+export interface DrillPorts extends BackupPorts {
+  readonly clock: Clock;
+  readonly runProgram: RunProgram;
+  readonly inScratchFolder: InScratchFolder;
+}
+
+/**
+ * Proves that the newest backup restores, by an etcd of this computer that begins with it; where there is none, as far as reading it whole does. Which it was is kept, for
+ * `status`. The cluster is not asked. Faults: `agent/no-backup-yet`, `agent/restore-drill-failed`, and those of a backup that cannot be read.
+ */
+export async function drillRestore(drill: DrillRestore, ports: DrillPorts): Promise<LastDrill> {
+  const { rack, folder } = drill;
+  const all = await findBackups({ rack, folder }, ports);
+  const newest = all.find((one) => !isMisdated(one, ports.clock)) ?? all[0];
+  if (newest === undefined) throw noBackupYet({ rack, folder });
+  return rememberingFailure('drill', drill, ports.files, () => tryBackup(newest, drill, ports));
+}
+
+async function tryBackup(
+  { path, takenAt }: StoredBackup,
+  { stateDirectory, identities, signal }: DrillRestore,
+  ports: DrillPorts,
+): Promise<LastDrill> {
+  const { revision } = await readBackup(path, identities, ports);
+  const restored = await ports.inScratchFolder(async (scratch) => {
+    const file = join(scratch, 'snapshot.db');
+    const clear = await ports.largeFiles.append(file, 0o600);
+    try {
+      for await (const piece of openBackup(path, identities, ports.files)) await clear.write(piece);
+    } finally {
+      await clear.close();
+    }
+    return restoreWithEtcd({ folder: scratch, file, signal }, ports);
+  });
+  if (!('missing' in restored) && restored.revision !== revision)
+    throw restoreFailed({ by: restored.by, says: `revision ${restored.revision}, and the backup has ${revision}` });
+  const how = 'missing' in restored ? { onlyRead: restored.missing } : { by: restored.by, keys: restored.keys };
+  const drill = { at: ports.clock.now().toISOString(), backup: path, takenAt, revision, ...how };
+  await noteDrill(stateDirectory, drill, ports.files);
+  return drill;
+}

@@ -1,0 +1,49 @@
+import { join } from 'node:path';
+import type { EtcdSnapshot } from '../../../cluster/index.ts';
+import type { Clock } from '../../../core/ports.ts';
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { seconds } from '../../../core/values/millis.ts';
+import { sealStream } from '../../../talos/index.ts';
+import { backupNameOf } from './backup-name.ts';
+import { type BackupPorts, readBackup } from './read-backup.ts';
+
+export interface SnapshotPlace {
+  readonly spec: RackSpec;
+  /** Age identities of the rack: the first seals. */
+  readonly identities: readonly [string, ...string[]];
+  /** It is there. */
+  readonly folder: string;
+  readonly signal: AbortSignal;
+}
+
+/** Seals a snapshot on its way to the disk, and reads it back from there. It has the name of a backup only when it is one. */
+export async function keepSnapshot(
+  { machine, pieces }: { readonly machine: string; readonly pieces: AsyncIterable<Uint8Array> },
+  { spec, identities, folder, signal }: SnapshotPlace,
+  ports: BackupPorts & { readonly clock: Clock },
+): Promise<EtcdSnapshot & { readonly path: string }> {
+  const { largeFiles, clock } = ports;
+  const names = await largeFiles.list(folder);
+  // Another one of this second has the name.
+  while (names.includes(backupNameOf(spec.name, clock.now()))) {
+    await clock.sleep(seconds(1), signal);
+    signal.throwIfAborted();
+  }
+  const path = join(folder, backupNameOf(spec.name, clock.now()));
+  const draft = `${path}.draft`;
+  await largeFiles.remove(draft);
+  try {
+    const file = await largeFiles.append(draft, 0o600);
+    try {
+      for await (const piece of sealStream(pieces, identities[0])) await file.write(piece);
+    } finally {
+      await file.close();
+    }
+    const snapshot = await readBackup(draft, identities, ports, `What etcd on ${machine} sent`);
+    await largeFiles.rename(draft, path);
+    return { ...snapshot, path };
+  } catch (thrown) {
+    await largeFiles.remove(draft);
+    throw thrown;
+  }
+}

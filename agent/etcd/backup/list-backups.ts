@@ -1,0 +1,73 @@
+import { basename, join } from 'node:path';
+import type { EtcdSnapshot } from '../../../cluster/index.ts';
+import { Fault } from '../../../core/fault.ts';
+import type { Clock, LargeFiles } from '../../../core/ports.ts';
+import type { KeepRule } from '../../../core/rack-spec/keys/backups.ts';
+import { parseTimestamp } from '../../../core/values/timestamp.ts';
+import { timeOfBackup } from './backup-name.ts';
+import { outlivedBackups } from './outlived-backups.ts';
+import { type BackupPorts, readBackup } from './read-backup.ts';
+
+export interface StoredBackup {
+  readonly path: string;
+  /** ISO 8601, in UTC. */
+  readonly takenAt: string;
+}
+
+interface BackupsOf {
+  readonly rack: string;
+  readonly folder: string;
+}
+
+/** The newest first, by their names alone. */
+export async function findBackups(
+  { rack, folder }: BackupsOf,
+  { largeFiles }: { readonly largeFiles: Pick<LargeFiles, 'list'> },
+): Promise<readonly StoredBackup[]> {
+  const backups = (await largeFiles.list(folder)).flatMap((name) => {
+    const takenAt = timeOfBackup(rack, name);
+    return takenAt === undefined ? [] : [{ path: join(folder, name), takenAt }];
+  });
+  return backups.toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1));
+}
+
+/** A clock that was wrong, or is wrong now, has named it after a time to come: its name says nothing of its age. */
+export const isMisdated = ({ takenAt }: StoredBackup, clock: Pick<Clock, 'now'>): boolean =>
+  (parseTimestamp(takenAt) ?? 0) > clock.now().getTime();
+
+/** The newest one that is not misdated. */
+export const findNewestBackup = async (
+  of: BackupsOf,
+  ports: { readonly largeFiles: Pick<LargeFiles, 'list'>; readonly clock: Pick<Clock, 'now'> },
+): Promise<StoredBackup | undefined> => (await findBackups(of, ports)).find((one) => !isMisdated(one, ports.clock));
+
+/** Opens each and reads it whole: what is wrong with one does not hide the others. */
+export async function checkBackups(
+  of: BackupsOf,
+  identities: readonly string[],
+  ports: BackupPorts,
+): Promise<readonly (StoredBackup & { readonly content: EtcdSnapshot | Fault })[]> {
+  const checked: (StoredBackup & { readonly content: EtcdSnapshot | Fault })[] = [];
+  for (const backup of await findBackups(of, ports)) {
+    const content = await readBackup(backup.path, identities, ports).catch((thrown: unknown) => {
+      if (thrown instanceof Fault) return thrown;
+      throw thrown;
+    });
+    checked.push({ ...backup, content });
+  }
+  return checked;
+}
+
+/** Removes what no rule keeps and is older than the backup `taken`, which is whole; gives the paths of what is gone. */
+export async function pruneBackups(
+  of: BackupsOf,
+  keep: KeepRule,
+  taken: string,
+  { largeFiles }: { readonly largeFiles: Pick<LargeFiles, 'list' | 'remove'> },
+): Promise<readonly string[]> {
+  const takenAt = timeOfBackup(of.rack, basename(taken));
+  if (takenAt === undefined) return [];
+  const old = outlivedBackups(await findBackups(of, { largeFiles }), keep, takenAt).map(({ path }) => path);
+  for (const path of old) await largeFiles.remove(path);
+  return old;
+}

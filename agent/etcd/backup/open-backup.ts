@@ -1,0 +1,26 @@
+import { defineFault } from '../../../core/fault.ts';
+import type { Files } from '../../../core/ports.ts';
+import { openStream } from '../../../talos/index.ts';
+
+const backupMissing = defineFault<{ path: string }>('agent/backup-missing', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ path }) => `There is no backup ${path}`,
+  state: () => 'Nothing was read.',
+  remedy: () => 'See with rackwright backup list which there are.',
+});
+
+/** The snapshot in a sealed backup, in clear and piece by piece. Faults: `agent/backup-missing`, `talos/secrets-locked`. */
+export async function* openBackup(
+  path: string,
+  identities: readonly string[],
+  files: Pick<Files, 'open'>,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const sealed = await files.open(path);
+  if (sealed === undefined) throw backupMissing({ path });
+  try {
+    yield* openStream(sealed.stream(0, sealed.sizeBytes), identities.join('\n'));
+  } finally {
+    await sealed.close();
+  }
+}

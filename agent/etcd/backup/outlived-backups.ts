@@ -1,0 +1,21 @@
+import type { KeepRule } from '../../../core/rack-spec/keys/backups.ts';
+import { parseTimestamp } from '../../../core/values/timestamp.ts';
+
+const day = 24 * 60 * 60 * 1000;
+
+/**
+ * Those of `backups` that no rule keeps. `taken` is one of them that was read whole a moment ago: only what is older than it ever goes, so
+ * that a clock that was wrong once does not cost the only good one.
+ */
+export function outlivedBackups<Backup extends { readonly takenAt: string }>(
+  backups: readonly Backup[],
+  { count, days }: KeepRule,
+  taken: string,
+): readonly Backup[] {
+  if (count === undefined && days === undefined) return [];
+  const ageOf = (at: string) => ((parseTimestamp(taken) ?? 0) - (parseTimestamp(at) ?? 0)) / day;
+  return backups
+    .filter(({ takenAt }) => takenAt < taken)
+    .toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1))
+    .filter(({ takenAt }, at) => at + 1 >= (count ?? 0) && (days === undefined || ageOf(takenAt) > days));
+}

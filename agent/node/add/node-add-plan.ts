@@ -1,0 +1,87 @@
+import { awaitGate } from '../../../core/plan/await-gate.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import type { InstallSite } from '../../../installer/plan/install-plan.ts';
+import { checkApi, checkNodes } from '../../../installer/steps/check-kubernetes.ts';
+import { checkMachineHealth } from '../../../installer/steps/check-machine-health.ts';
+import { installMachine } from '../../../installer/steps/install-machine.ts';
+import { writeAccessFile } from '../../../installer/steps/write-access-file.ts';
+import { installStepId } from '../../../rack/memory/machine-past.ts';
+import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
+import { volumesAfterInstall } from '../../disruption/volumes/volumes-after-return.ts';
+import { joinMember } from '../../etcd/member/join-member.ts';
+
+/** What node add reaches out to for etcd, with the control planes as they are before and as they become. */
+const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly MachineSpec[]) => {
+  const controlPlanes = spec.machines.filter(({ role }) => role === 'controlplane');
+  return {
+    members: controlPlanes.filter((entry) => !added.includes(entry)),
+    joining: controlPlanes.filter((entry) => added.includes(entry)),
+    /** All of these are well; `what` is not started otherwise. */
+    health: (known: readonly MachineSpec[], what: string) =>
+      etcdHealthGate({
+        what,
+        ask: (signal) => etcdCluster(known, signal),
+        clock: machine(controlPlanes[0]?.name ?? '').clock,
+      }),
+  };
+};
+
+/**
+ * etcd can take more machines: all control planes that are installed vote, be it that an earlier run was ended before they did,
+ * and are well. Only reads, and is asked before the operator is.
+ */
+export function etcdReadyPlan(site: InstallSite, added: readonly MachineSpec[]): Plan {
+  const { members, health } = etcdOf(site, added);
+  const joined = members.map((entry) =>
+    joinMember(entry.name, { after: [], ask: (signal) => site.etcdCluster(members, signal), isLast: false }),
+  );
+  const ready = awaitGate(health(members, added.map(({ name }) => name).join(', ') || 'A new machine'), {
+    id: 'etcd-ready',
+    title: 'etcd can take more machines',
+    after: joined.map(({ id }) => id),
+    timeout: minutes(5),
+  });
+  return [...joined, ready];
+}
+
+/**
+ * More machines for a cluster that runs, which has something to lose. Control planes come one after another, each only while
+ * etcd is healthy and after the one before it votes. Workers come together. Nothing is ever bootstrapped here.
+ */
+export function nodeAddPlan(site: InstallSite, added: readonly MachineSpec[]): Plan {
+  const { spec, machine, vitals, talosconfig, kube } = site;
+  const { members, joining, health } = etcdOf(site, added);
+  const steps = [...etcdReadyPlan(site, added)];
+  let before = 'etcd-ready';
+  for (const [index, entry] of joining.entries()) {
+    const known = [...members, ...joining.slice(0, index)];
+    const join = joinMember(entry.name, {
+      after: [installStepId(entry.name)],
+      ask: (signal) => site.etcdCluster([...known, entry], signal),
+    });
+    const install = installMachine(machine(entry.name));
+    const gates = [health(known, entry.name), ...(install.gates ?? [])];
+    steps.push({ ...install, after: [before], gates }, join);
+    before = join.id;
+  }
+  const workers = added.filter(({ role }) => role === 'worker');
+  steps.push(...workers.map(({ name }) => ({ ...installMachine(machine(name)), after: ['etcd-ready'] })));
+  const healthy = added.map((entry) =>
+    checkMachineHealth(entry, {
+      ...{ find: machine(entry.name).find, vitals, spec },
+      after: [installStepId(entry.name)],
+    }),
+  );
+  const ends = [before, ...healthy.map(({ id }) => id)];
+  return [
+    ...steps,
+    ...healthy,
+    // It names every control plane, so that it works while one of them is away.
+    { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [site.ownClock] },
+    checkApi({ kube, after: [before] }),
+    ...(added.length === 0 ? [] : [checkNodes({ kube, spec, machines: added, after: ['kubernetes-api', ...ends] })]),
+    ...added.flatMap(({ name }) => volumesAfterInstall(name, site, ['nodes'])),
+  ];
+}

@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import { pass } from '../../../core/plan/gate.ts';
+import { done } from '../../../core/plan/step.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
+import type { MachinePower, PowerState } from '../../../pxe/index.ts';
+import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { fenceBy } from './fence.ts';
+import { removeDeadPlan } from './remove-dead-plan.ts';
+
+const never = { uncertain: false, confirmed: false };
+const { signal } = new AbortController();
+const clusterOf = (...names: readonly string[]): EtcdCluster => ({
+  members: names.map((name, at) => ({
+    id: BigInt(at + 1),
+    hostname: name.replace(/!/, ''),
+    isLearner: false,
+    isHealthy: !name.includes('!'),
+    isTold: !name.includes('!'),
+  })),
+  problems: [],
+  doubts: [],
+});
+
+function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
+  const entry = healthySpec.machines.find((one) => one.name === name)!;
+  const left: bigint[] = [];
+  const kube = () => Promise.reject(new Error('Kubernetes is not asked here'));
+  const step = { id: 'claim-cluster', title: '', after: [], timeout: minutes(1), check: async () => done };
+  const told: string[] = [];
+  const power = { by: 'its switch', status: async () => switched, off: async (how: string) => void told.push(how) };
+  const plan = removeDeadPlan({
+    entry,
+    fence: switched && fenceBy(name, power as unknown as MachinePower, new VirtualClock()),
+    silence: { addresses: () => [], isIt: () => true, look: kube, kube, clock: new VirtualClock() },
+    backup: { newest: async () => undefined, take: async () => undefined, clock: new VirtualClock() },
+    removed: { isNoted: () => false, note: async () => undefined },
+    etcd: { ask: async () => cluster, leave: async ({ id }) => void left.push(id) },
+    kube,
+    claim: { step, gate: { id: 'cluster-claim', title: '', check: async () => pass } },
+  });
+  const leave = plan.find(({ id }) => id === `leave-etcd/${name}`)!;
+  return { plan, told, left, check: () => leave.check(never, signal), apply: () => applyStep(leave) };
+}
+
+describe('removeDeadPlan', () => {
+  it('proves silence, takes a backup, remembers the machine, and only then tells etcd, and Kubernetes after that', () => {
+    const { plan } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3'));
+    expect(plan.map(({ id, after }) => [id, after])).toEqual([
+      ['silent/cp-2', []],
+      ['backup-etcd', ['silent/cp-2']],
+      ['claim-cluster', []],
+      ['quarantine/cp-2', ['backup-etcd', 'claim-cluster']],
+      ['leave-etcd/cp-2', ['quarantine/cp-2']],
+      ['delete-node/cp-2', ['leave-etcd/cp-2']],
+    ]);
+  });
+
+  it('switches a machine off that has a switch, and takes nothing from it while that says that it is on', async () => {
+    const cluster = clusterOf('cp-1', 'cp-2!', 'cp-3');
+    const { plan, told, apply, left } = planFor('cp-2', cluster, 'on');
+    expect(plan.slice(0, 3).map(({ id, after }) => [id, after])).toEqual([
+      ['silent/cp-2', []],
+      ['switch-off/cp-2', ['silent/cp-2']],
+      ['backup-etcd', ['switch-off/cp-2']],
+    ]);
+    await applyStep(plan[1]!);
+    expect(told).toEqual(['hard']);
+    await expect(apply()).rejects.toMatchObject({ code: 'agent/on-again' });
+    expect(left).toEqual([]);
+    await planFor('cp-2', cluster, 'off').apply();
+  });
+
+  it('removes the member by its id while all others are well', async () => {
+    const { check, apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3'));
+    expect(await check()).toMatchObject({ kind: 'todo', memory: { member: '2' } });
+    await apply();
+    expect(left).toEqual([2n]);
+  });
+
+  it('refuses while another member is unwell though etcd would bear it', async () => {
+    const { apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3', 'cp-4', 'cp-5!'));
+    await expect(apply()).rejects.toMatchObject({
+      code: 'installer/quorum-in-danger',
+      message: expect.stringMatching(/cp-5 is not healthy/) as string,
+    });
+    expect(left).toEqual([]);
+  });
+
+  it('does not switch off a silent machine whose vote may be needed by now', async () => {
+    const { plan, told } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3!'), 'on');
+    await expect(applyStep(plan[1]!)).rejects.toMatchObject({ code: 'installer/quorum-in-danger' });
+    expect(told).toEqual([]);
+  });
+
+  it('has nothing to remove of a worker, nor of a member that has gone already', async () => {
+    const cluster = clusterOf('cp-1', 'cp-3');
+    expect(await planFor('node-1', cluster).check()).toEqual({ kind: 'done' });
+    expect(await planFor('cp-2', cluster).check()).toEqual({ kind: 'done' });
+  });
+
+  it('is in doubt while a silent member may be the machine under another name', async () => {
+    expect(await planFor('cp-2', clusterOf('cp-1', 'old-name!', 'cp-3')).check()).toMatchObject({ kind: 'blocked' });
+  });
+});

@@ -1,0 +1,60 @@
+import type { Machine } from '../../../core/machines/machine.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { removeMember } from '../../../rack/access/remove-member.ts';
+import { type Identity, isMeant, resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
+import { macsToHold } from '../../../rack/memory/removed-machines.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { backupSite } from '../../etcd/backup/backup-site.ts';
+import type { Fence } from './fence.ts';
+import { notNow } from './not-now.ts';
+import type { RemoveDeadSite } from './remove-dead-plan.ts';
+
+/** Joins the steps that take a silent machine out of its cluster to what is left of that. */
+export function removeDeadSite(
+  rack: OpenRack,
+  entry: MachineSpec,
+  { isKubeThere, fence }: { readonly isKubeThere: boolean; readonly fence?: Fence | undefined },
+): RemoveDeadSite {
+  const { memory, watch, ports, cluster, claim, options } = rack;
+  const { name } = entry;
+  const { spec } = options.rackFile;
+  const others = spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
+  const installed = () => memory.installOf(name).macs;
+  // By what it was installed with: the rack file may mean the machine already that takes its place.
+  const isIt = (identity: Identity) =>
+    installed().length === 0 ? isMeant(entry, identity) : identity.macs.some((mac) => installed().includes(mac));
+  const machines = (): readonly Machine[] => {
+    if (installed().length > 0) return [...watch.rack().machines.values()].filter(isIt);
+    const resolution = resolveMachine(entry, spec, watch.rack());
+    return resolution.kind === 'found' ? [resolution.machine] : [];
+  };
+  return {
+    entry,
+    fence,
+    silence: {
+      addresses: () => [...new Set([entry.address, ...machines().flatMap(({ address }) => address ?? [])])],
+      isIt,
+      look: watch.look,
+      kube: cluster.kube,
+      clock: ports.clock,
+    },
+    backup: backupSite(rack, [name]),
+    removed: {
+      isNoted: () => !memory.installOf(name).isBegun && memory.removedMachines().some((one) => one.name === name),
+      async note() {
+        // All that is known of it: what it was installed with, what was seen of it, and else what the rack file says.
+        const own = installed().length > 0 ? installed() : [entry.mac ?? ''];
+        const macs = [...new Set([...own, ...machines().flatMap((one) => one.macs)])].filter((mac) => mac !== '');
+        // Without one it could not be held when it comes back.
+        if (macs.length === 0) throw notNow({ name, why: 'none of its MAC addresses is known' });
+        await memory.keepRemoval(name, macsToHold(macs, memory.removedMachines()));
+      },
+    },
+    etcd: {
+      ask: (signal) => cluster.etcdCluster(others, signal),
+      leave: ({ id }, signal) => removeMember(id, { by: others, talos: cluster.talos, signal }),
+    },
+    kube: isKubeThere ? cluster.kube : undefined,
+    claim,
+  };
+}

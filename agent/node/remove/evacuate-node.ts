@@ -1,0 +1,39 @@
+import { findLinstor, readStorage, readWishedCopies } from '../../../cluster/index.ts';
+import { defineFault } from '../../../core/fault.ts';
+import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { describeEvacuation, reasonsNotToEvacuate } from './judge-copies.ts';
+
+const copiesLeft = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-left', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name, reasons }) => `Not all volumes can move off ${name}: ${reasons.join('; ')}`,
+  state: ({ name }) => `${name} is a member of the cluster as before, and no copy was given up.`,
+  remedy: ({ name }) =>
+    `Give another machine a pool (rackwright storage apply), or delete copies that are not needed. If rackwright storage status shows ${name} as EVACUATE: linstor node restore ${name}. Then run the same command again.`,
+});
+
+/** No volume has a part on the node. LINSTOR is told once: each further time it would make further copies. Fault `agent/copies-left`. */
+export const evacuateNode = (name: string, kube: UseKube, after: readonly string[]): Step => ({
+  id: `evacuate/${name}`,
+  title: `Copies of volumes move off ${name}`,
+  machine: name,
+  after,
+  timeout: minutes(24 * 60),
+  async check(_past, signal) {
+    const reading = await kube((client) => readStorage(client, signal));
+    if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR tells of no node');
+    const left = describeEvacuation(reading, name);
+    if (left === undefined) return done;
+    if (reading.nodes.some((node) => node.name === name && node.flags.includes('EVACUATE'))) return blocked(left);
+    const reasons = reasonsNotToEvacuate(reading, name, await kube((client) => readWishedCopies(client, signal)));
+    if (reasons.length > 0) throw copiesLeft({ name, reasons });
+    return todo(left);
+  },
+  async apply(_found, signal) {
+    const warnings = await kube(async (client) => (await findLinstor(client, signal))?.evacuate(name));
+    const reasons = (warnings ?? []).filter((warning) => warning.includes('cannot be evacuated'));
+    if (reasons.length > 0) throw copiesLeft({ name, reasons });
+  },
+});

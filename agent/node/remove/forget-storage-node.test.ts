@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import type { StorageReading } from '../../../cluster/index.ts';
+import { seconds } from '../../../core/values/millis.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { linstorReading } from '../../../test/recorded/recorded-storage.ts';
+import { forgetStorageNode } from './forget-storage-node.ts';
+
+const online = linstorReading('view-resources-2-plus-tiebreaker');
+const offline = {
+  ...online,
+  nodes: online.nodes.map((node) => (node.name === 'n1' ? { ...node, connection: 'OFFLINE' } : node)),
+};
+
+/** What the step makes of readings that come 15 s after each other. */
+async function verdictsOn(...readings: readonly (StorageReading | undefined)[]): Promise<string> {
+  const kinds: string[] = [];
+  const kube = (async () => readings[kinds.length]) as UseKube;
+  const step = forgetStorageNode('n1', kube, { monotonic: () => seconds(15 * kinds.length) });
+  while (kinds.length < readings.length) kinds.push((await step.check({} as never, new AbortController().signal)).kind);
+  return kinds.join(' ');
+}
+
+describe('a node that LINSTOR is to forget', () => {
+  it('is declared lost when all volumes were whole without it for 25 s', async () => {
+    expect(await verdictsOn(offline, offline, offline)).toBe('blocked blocked todo');
+  });
+
+  it('is watched from the start again when it was online in between', async () => {
+    expect(await verdictsOn(offline, online, offline, offline, offline)).toBe('blocked blocked blocked blocked todo');
+  });
+
+  it('counts as forgotten only when LINSTOR tells of the others', async () => {
+    const others = { ...online, nodes: online.nodes.filter(({ name }) => name !== 'n1') };
+    expect(await verdictsOn(undefined, { ...online, nodes: [] }, others)).toBe('blocked blocked done');
+  });
+});

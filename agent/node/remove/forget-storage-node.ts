@@ -1,0 +1,59 @@
+import { findLinstor, readStorage } from '../../../cluster/index.ts';
+import { defineFault } from '../../../core/fault.ts';
+import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
+import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
+import type { Clock } from '../../../core/ports.ts';
+import { type Millis, minutes } from '../../../core/values/millis.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { cutShowsWithin } from '../../disruption/volumes/judge-going-down.ts';
+import { reasonsNotToLose } from './judge-copies.ts';
+import { snapshotsAtStake } from './left-behind.ts';
+
+const stillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-needed', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name, reasons }) => `The disks of ${name} may have data that nobody else has: ${reasons.join('; ')}`,
+  state: ({ name }) =>
+    `${name} is out of the cluster. LINSTOR still knows it, and its disks for data were not touched.`,
+  remedy: ({ name }) =>
+    `Keep those disks. Mend what rackwright storage status shows and run the same command again; or move them into a successor: rackwright node replace ${name} --keep-storage; or give the data up: linstor node lost ${name}`,
+});
+
+/** LINSTOR forgets a node that is gone, when all its volumes were seen whole without it for 25 s. Fault `agent/copies-needed`. */
+export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock, 'monotonic'>): Step {
+  let wholeSince: Millis | undefined;
+  return {
+    id: `forget-storage/${name}`,
+    title: `LINSTOR forgets ${name}`,
+    machine: name,
+    after: [],
+    timeout: minutes(10),
+    gates: [snapshotsElsewhere(name, kube)],
+    async check(_past, signal) {
+      const since = wholeSince;
+      wholeSince = undefined;
+      const reading = await kube((client) => readStorage(client, signal));
+      if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR tells of no node');
+      const node = reading.nodes.find((one) => one.name === name);
+      if (node === undefined) return done;
+      if (node.connection !== 'OFFLINE') return blocked(`LINSTOR calls it ${node.connection}`);
+      const reasons = reasonsNotToLose(reading, name);
+      if (reasons.length > 0) throw stillNeeded({ name, reasons });
+      wholeSince = since ?? clock.monotonic();
+      return clock.monotonic() - wholeSince < cutShowsWithin
+        ? blocked('looks whether all volumes stay whole without it')
+        : todo('LINSTOR waits for it');
+    },
+    apply: (_found, signal) => kube(async (client) => (await findLinstor(client, signal))?.declareLost(name)),
+  };
+}
+
+const snapshotsElsewhere = (name: string, kube: UseKube): Gate => ({
+  id: 'snapshots-elsewhere',
+  title: 'Other machines have each of its snapshots',
+  isFinal: true,
+  async check(_found, signal) {
+    const reasons = await kube((client) => snapshotsAtStake(client, name, signal));
+    return reasons.length > 0 ? stop(stillNeeded({ name, reasons })) : pass;
+  },
+});

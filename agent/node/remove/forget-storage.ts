@@ -1,0 +1,43 @@
+import { findLinstor, readStorage } from '../../../cluster/index.ts';
+import { inSequence } from '../../../core/plan/in-sequence.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Approval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
+import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { backupSite } from '../../etcd/backup/backup-site.ts';
+import { forgetStorageNode } from './forget-storage-node.ts';
+
+/** Has LINSTOR forget a machine that is out of the cluster; `undefined` where there is nothing to ask for. Fault `agent/copies-needed`. */
+export async function forgetStorage(
+  rack: OpenRack,
+  entry: MachineSpec,
+  approval: Approval,
+): Promise<RunOutcome | undefined> {
+  const { name } = entry;
+  if (!(await isKubernetesThere(rack))) {
+    const reason = `Kubernetes does not answer: LINSTOR, if there is one, still counts on the disks of the old ${name}.`;
+    rack.options.emit({ type: 'plan.doubted', reason });
+    return undefined;
+  }
+  if (!(await mayBeKnown(rack, name))) return undefined;
+  const plan = inSequence([
+    backUpFirst({ ...backupSite(rack, [name]), after: [] }),
+    forgetStorageNode(name, rack.cluster.kube, rack.ports.clock),
+  ]);
+  return runProposal(
+    rack,
+    await proposeSteps(rack, plan, { machines: [entry], approval, done: `LINSTOR has forgotten ${name}` }),
+  );
+}
+
+/** A controller that is silent may have run on this very machine: the step waits for it. */
+const mayBeKnown = ({ cluster, options: { stop } }: OpenRack, name: string) =>
+  cluster.kube(async (client) => {
+    if ((await findLinstor(client, stop)) === undefined) return false;
+    const nodes = (await readStorage(client, stop).catch(() => undefined))?.nodes ?? [];
+    return nodes.length === 0 || nodes.some((node) => node.name === name);
+  });

@@ -1,0 +1,109 @@
+import { readStorage } from '../../../cluster/index.ts';
+import { type ExitCode, faultFrom } from '../../../core/fault.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { noCluster } from '../../../rack/access/cluster-access.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import type { OpenRack, RackPorts } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { drainNode } from '../../disruption/drain/drain-node.ts';
+import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { backupSite } from '../../etcd/backup/backup-site.ts';
+import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
+import { isOtherMachine } from '../replace/judge-slot.ts';
+import { isRemoved, slotOf } from '../replace/slot-of.ts';
+import { cordonNode } from '../reset/leave-kubernetes.ts';
+import { proposeReset, type ResetOptions, resetSteps } from '../reset/run-reset.ts';
+import { evacuateNode } from './evacuate-node.ts';
+import { forgetEndpoint } from './forget-endpoint.ts';
+import { forgetStorage } from './forget-storage.ts';
+import { reasonsNotToLose } from './judge-copies.ts';
+import { afterEvacuation, leftBehind, readUnmovable } from './left-behind.ts';
+
+/** A machine out of everything that knows it, for good; it may leave the rack file then. Never throws. */
+export const runRemove = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack(options, ports, remove);
+
+const remove = (options: ResetOptions): RackJob => {
+  const entry = ensureMachine(options.rackFile.spec, options.machine);
+  return {
+    async steps(rack) {
+      if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
+      return resetSteps(rack, options);
+    },
+    work: (rack) => removeMachine(rack, entry, options),
+  };
+};
+
+async function removeMachine(rack: OpenRack, entry: MachineSpec, options: ResetOptions): Promise<RunOutcome> {
+  const outcome = await leaveCluster(rack, entry, options);
+  if (outcome.kind !== 'done') return outcome;
+  const early = outcomeOf(await rack.execute([forgetEndpoint(rack, entry)]));
+  if (early !== undefined) return early;
+  const done = `${outcome.what}. Take ${entry.name} out of the rack file`;
+  const forgotten = await forgetStorage(rack, entry, options.approval);
+  return forgotten === undefined || forgotten.kind === 'done' ? { ...outcome, what: done } : forgotten;
+}
+
+/** One that answers leaves by itself and is wiped; one that does not is called dead by a person, and held when it comes back. */
+export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: ResetOptions): Promise<RunOutcome> {
+  const { name } = entry;
+  const { stop, emit } = options;
+  const slot = slotOf(rack, entry);
+  // A successor that waits says nothing of the machine that has the name in the cluster.
+  const isSuccessor = (slot.past.isConfirmed || isRemoved(rack, name)) && isOtherMachine(slot);
+  const seen = isSuccessor
+    ? undefined
+    : await machineFinder({ ...options.rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
+  const { storage, unmovable = [] } = (await lookAtStorage(rack, name)) ?? {};
+  if (seen?.mode === 'configured' && unmovable.length > 0) throw leftBehind({ name, reasons: unmovable });
+  if (seen?.mode === 'configured' && storage?.replicas.some(({ node }) => node === name) === true) {
+    const moved = await evacuate(rack, entry, options);
+    if (moved.kind !== 'done') return moved;
+  } else
+    for (const reason of [...(storage === undefined ? [] : reasonsNotToLose(storage, name)), ...unmovable])
+      emit({ type: 'plan.doubted', reason: `Keep the disks of ${name}: ${reason}.` });
+  return seen === undefined ? runProposal(rack, await proposeRemoveDead(rack, entry, options)) : resetIt(rack, options);
+}
+
+/** Pods first: a volume that is in use on a machine does not leave it. */
+async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: ResetOptions): Promise<RunOutcome> {
+  const { name } = entry;
+  const { claim, cluster, journal } = rack;
+  const cordon = { ...cordonNode(entry, cluster.kube), after: [claim.step.id] };
+  const drain = drainNode(name, cluster.kube, [cordon.id]);
+  const saved = backUpFirst({ ...backupSite(rack), after: [drain.id] });
+  const move = { ...evacuateNode(name, cluster.kube, [saved.id]), gates: [claim.gate] };
+  return runProposal(rack, {
+    ...(await proposeSteps(rack, [claim.step, cordon, drain, saved, move], {
+      machines: [entry],
+      approval,
+      done: `no volume is on ${name}`,
+    })),
+    ensureReady: () => move.check(journal.pastOf(move.id), stop).then(() => undefined),
+  });
+}
+
+async function resetIt(rack: OpenRack, options: ResetOptions): Promise<RunOutcome> {
+  const proposal = await proposeReset(rack, options, (copies) =>
+    afterEvacuation(options.machine, rack.cluster.kube, copies),
+  );
+  return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
+}
+
+/** Without Kubernetes nobody tells; then what DRBD has open on the machine is looked at before its disk is wiped. */
+const lookAtStorage = ({ cluster, options }: OpenRack, name: string) =>
+  cluster
+    .kube(async (client) => ({
+      storage: await readStorage(client, options.stop),
+      unmovable: await readUnmovable(client, name, options.stop),
+    }))
+    .catch((thrown: unknown) => {
+      const fault = faultFrom(thrown);
+      if (fault.kind !== 'environment') throw fault;
+      options.emit({ type: 'plan.doubted', reason: `Nobody could ask LINSTOR, if there is one: ${fault.message}.` });
+      return undefined;
+    });

@@ -1,0 +1,95 @@
+import { describe, expect, it, vi } from 'vitest';
+import { type MortalCommand, MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
+import { leaveCluster } from '../remove/run-remove.ts';
+import { vacateSlot } from './replace-machine.ts';
+
+const isKnown = ({ kubernetes }: MortalRack) => kubernetes.linstor.pools.nodes().includes('node-1');
+
+async function withSuccessor(copies = 3) {
+  const rack = await withDeadWorker({ copies });
+  rack.putSpareInto('node-1');
+  return rack;
+}
+
+describe('the node of a replaced machine in LINSTOR', () => {
+  it('stays until there is a successor, and is forgotten then, after a backup', async () => {
+    const rack = await withDeadWorker();
+    expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', true]);
+    rack.putSpareInto('node-1');
+    const steps: string[] = [];
+    await rack.run(vacateSlot, 'node-1', (step) => steps.push(step));
+    expect([steps, isKnown(rack)]).toEqual([['backup-etcd', 'forget-storage/node-1'], false]);
+  });
+
+  it('is forgotten also when the controller is not there at first', async () => {
+    const rack = await withSuccessor();
+    vi.spyOn(rack.kubernetes.client, 'askService').mockRejectedValueOnce(new Error('no endpoints'));
+    expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', false]);
+  });
+
+  it('keeps the successor out while it has an only copy, unless its disks move along', async () => {
+    const rack = await withSuccessor(1);
+    expect(await rack.run(vacateSlot, 'node-1')).toBe('agent/copies-needed');
+    const kept = await rack.run(
+      (open, entry, wish) => vacateSlot(open, entry, { ...wish, keepsStorage: true }),
+      'node-1',
+    );
+    expect([kept, isKnown(rack)]).toEqual(['done', true]);
+  });
+
+  it('is left alone once the install of the successor has begun', async () => {
+    const rack = await withDeadWorker();
+    await rack.run(vacateSlot, 'node-1');
+    rack.putSpareInto('node-1');
+    await rack.journal.append({ type: 'step.started', step: 'install/node-1' });
+    expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', true]);
+  });
+});
+
+describe('a machine whose entry means its successor', () => {
+  it.each(['backup-etcd', 'quarantine/cp-2'])('keeps its vote when it comes back behind %s', async (moment) => {
+    const rack = await MortalRack.start();
+    const old = rack.machine('cp-2');
+    rack.machines.off(old);
+    rack.putSpareInto('cp-2');
+    const outcome = await rack.run(vacateSlot, 'cp-2', (step) => {
+      if (step === moment) rack.machines.boot(old);
+    });
+    expect([outcome === 'done', rack.machines.etcd.members.size]).toEqual([false, 3]);
+  });
+
+  it('is not called removed because that one waits in maintenance mode', async () => {
+    const rack = await MortalRack.start();
+    rack.putSpareInto('node-1');
+    expect(await rack.run(leaveCluster, 'node-1')).toBe('installer/not-silent');
+  });
+});
+
+describe('of five members of etcd', () => {
+  const overriding: MortalCommand = (open, entry, wish) => {
+    const gateOverrides = new Map([['others-well', 'their room has burned']]);
+    return vacateSlot({ ...open, options: { ...open.options, gateOverrides } }, entry, wish);
+  };
+  async function without(...dead: readonly string[]) {
+    const rack = await MortalRack.start({ controlPlanes: 5 });
+    for (const name of dead) rack.machines.off(rack.machine(name));
+    return rack;
+  }
+
+  it('two that are dead go one after another, when the operator says why', async () => {
+    const rack = await without('cp-2', 'cp-3');
+    expect(await rack.run(vacateSlot, 'cp-2')).toBe('installer/quorum-in-danger');
+    expect(rack.journal.entries.map(({ record }) => record.type)).not.toContain('machine.removed');
+    expect([await rack.run(overriding, 'cp-2'), await rack.run(vacateSlot, 'cp-3')]).toEqual(['done', 'done']);
+    expect([rack.machines.etcd.members.size, rack.machines.etcd.rashRemovals]).toEqual([3, 0]);
+  });
+
+  it('none of three goes, whatever he says', async () => {
+    const rack = await without('cp-2', 'cp-3', 'cp-4');
+    expect([await rack.run(overriding, 'cp-2'), rack.machines.etcd.members.size]).toEqual([
+      'installer/quorum-in-danger',
+      5,
+    ]);
+  });
+});

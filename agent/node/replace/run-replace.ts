@@ -1,0 +1,26 @@
+import type { ExitCode } from '../../../core/fault.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { isForLife } from '../../../rack/memory/check-settings.ts';
+import type { RackPorts } from '../../../rack/run/open-rack.ts';
+import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { type NodeAddOptions, nodeAddSteps } from '../add/run-node-add.ts';
+import { type ReplaceWish, replaceMachine } from './replace-machine.ts';
+
+export interface ReplaceOptions extends NodeAddOptions, ReplaceWish {
+  /** Its name in the rack file, which the new machine gets. */
+  readonly machine: string;
+}
+
+/** Another machine in the place of a dead one, by its name and address. Never throws. */
+export const runReplace = (options: ReplaceOptions, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack(options, ports, replace);
+
+const replace = (options: ReplaceOptions): RackJob => {
+  const { spec } = options.rackFile;
+  const entry = ensureMachine(spec, options.machine);
+  return {
+    isFixed: isForLife,
+    steps: async (rack) => nodeAddSteps(rack),
+    work: (rack) => replaceMachine(rack, entry, options),
+  };
+};

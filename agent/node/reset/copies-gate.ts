@@ -1,0 +1,66 @@
+import { readLocalVolumes, readStorage, type StorageReading } from '../../../cluster/index.ts';
+import { defineFault } from '../../../core/fault.ts';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
+import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
+import { drbdDevices } from '../../disruption/gates/drbd-devices.ts';
+import { type DrbdGate, drbdGate } from '../../disruption/gates/drbd-gate.ts';
+import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
+
+const wouldBeLost = defineFault<{ name: string; volumes: readonly string[] }>('agent/only-copy-on-system-disk', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name, volumes }) => `The only copy of ${volumes.join(', ')} may lie on the system disk of ${name}`,
+  state: () => 'None of its disks was touched.',
+  remedy: () => 'Give each a copy on another machine, or delete it, and run the same command again.',
+});
+
+interface CopiesGate extends Omit<DrbdGate, 'name'> {
+  readonly entry: MachineSpec;
+  readonly find: FindMachine;
+}
+
+/** The gate of a reboot, for a machine whose system disk is wiped: no word of the operator gives up a last copy that may lie there. */
+export function copiesGate({ entry, find, ...site }: CopiesGate): Gate {
+  const { name } = entry;
+  const gate = drbdGate({ ...site, name });
+  return {
+    ...gate,
+    async check(_found, signal) {
+      const observation = await find(entry, signal);
+      if (observation.mode === 'maintenance') return pass;
+      const [reading, local] = await site.kube((client) =>
+        Promise.all([readStorage(client, signal), readLocalVolumes(client, name, signal)]),
+      );
+      if (local.length > 0 && !isSystemDiskBare(observation)) return stop(wouldBeLost({ name, volumes: local }));
+      if (reading === undefined || reading.nodes.length === 0) return gate.check({ observation }, signal);
+      // One that was evacuated keeps a mark, and a broken one has no satellite: both would be held for nothing.
+      if (resourcesOn(reading, name).length + local.length + drbdDevices(observation).length === 0) return pass;
+      const volumes = endangered(entry, observation, reading);
+      return volumes.length > 0 ? stop(wouldBeLost({ name, volumes })) : gate.check({ observation }, signal);
+    },
+  };
+}
+
+/** No pool can lie on it. */
+function isSystemDiskBare({ disks, systemDisk }: TalosObservation): boolean {
+  const system = disks.find(({ name }) => name === systemDisk);
+  return system !== undefined && system.isUnprobed !== true && !/lvm|zfs/i.test(system.signatures.join());
+}
+
+/** Volumes with no copy elsewhere, but for those in pools that are known to lie on other disks. */
+function endangered(entry: MachineSpec, observation: TalosObservation, reading: StorageReading): readonly string[] {
+  const isBare = isSystemDiskBare(observation);
+  const spared = reading.pools
+    .filter(({ node, kind }) => isBare && node === entry.name && /^(LVM|ZFS)/.test(kind))
+    .filter(({ name }) => poolsOf(entry).some((pool) => pool.name === name));
+  return resourcesOn(reading, entry.name).flatMap(([resource, parts]) => {
+    const isKept = parts.some(
+      ({ node, isDiskless, volumes }) =>
+        !isDiskless && (node !== entry.name || volumes.every(({ pool }) => spared.some(({ name }) => name === pool))),
+    );
+    return isKept ? [] : [resource];
+  });
+}

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { systemDiskId } from './reset-machine.ts';
+import { resetPlan } from './reset-plan.ts';
+import { resetSite } from './reset-site.ts';
+
+it.each([
+  ['after a backup while etcd answers', 0, [0]],
+  ['without one when etcd is gone', 3, []],
+])('a worker is wiped %s', async (_how, dead, wipesAtBackups) => {
+  const rack = await MortalRack.start();
+  for (const machine of rack.machines.all.slice(0, dead)) rack.machines.off(machine);
+  const taken: number[] = [];
+  const backup = {
+    clock: rack.clock,
+    newest: async () => (taken.length > 0 ? rack.clock.now().toISOString() : undefined),
+    take: async () => taken.push(rack.machine('node-1').wipes),
+  };
+  await rack.run(async (open, entry) => {
+    const approved = systemDiskId(rack.machines.observe(entry.address));
+    await open.execute(
+      resetPlan({ ...resetSite(open, entry, { isKubeThere: false, isRunning: true, approved }), backup }),
+    );
+    return undefined;
+  }, 'node-1');
+  expect([taken, rack.machine('node-1').wipes]).toEqual([wipesAtBackups, 1]);
+});

@@ -1,0 +1,78 @@
+import { faultFrom } from '../../../core/fault.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { askOwnEtcd } from '../../../rack/access/ask-etcd.ts';
+import { isOutOfReach, removeMember } from '../../../rack/access/remove-member.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { backupSite } from '../../etcd/backup/backup-site.ts';
+import { copiesGate } from './copies-gate.ts';
+import type { ResetSite } from './reset-plan.ts';
+
+/** Joins the steps of a reset to the real machine and its cluster. `approved`: the disk that the operator was shown. */
+export function resetSite(
+  rack: OpenRack,
+  entry: MachineSpec,
+  {
+    isKubeThere,
+    isRunning,
+    approved,
+    offlineBecause,
+  }: {
+    readonly isKubeThere: boolean;
+    readonly isRunning: boolean;
+    readonly approved: DiskId | undefined;
+    readonly offlineBecause?: string | undefined;
+  },
+): ResetSite {
+  const { memory, watch, cluster, claim, options } = rack;
+  const { name } = entry;
+  const { spec } = options.rackFile;
+  const { talos, etcdCluster, kube } = cluster;
+  const others = spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
+  const find = machineFinder({ spec, ...watch });
+  return {
+    entry,
+    kube: isKubeThere ? kube : undefined,
+    isRunning,
+    claim,
+    copies: copiesGate({ entry, find, kube, offlineBecause, clock: rack.ports.clock }),
+    backup: backupSite(rack),
+    etcd: {
+      async own(signal) {
+        const { mode, address } = await find(entry, signal);
+        if (mode === 'maintenance') return { kind: 'none' };
+        return talos({ ...entry, address }, (client) => askOwnEtcd(client, signal));
+      },
+      // It is asked itself as long as the others list it; what it says of the cluster after it has left does not count.
+      async ask(signal) {
+        const answer = await etcdCluster(others, signal);
+        return answer.members.length === 0 ? etcdCluster([...others, entry], signal) : answer;
+      },
+      async leave({ id, isHealthy }, signal) {
+        const byOthers = () => removeMember(id, { by: others, talos, signal });
+        if (!isHealthy) return byOthers();
+        return talos(entry, async (client) => {
+          await client.etcdForfeitLeadership({ signal });
+          await client.etcdLeave({ signal });
+        }).catch((thrown: unknown) => {
+          // It was booted while Kubernetes was down, and does not know where the others are; they may know it from before.
+          if (signal.aborted || !isOutOfReach(faultFrom(thrown))) throw thrown;
+          return byOthers();
+        });
+      },
+    },
+    machine: {
+      find,
+      approved,
+      forget: () => memory.forgetInstall(name, `${name} is reset`),
+      async reset({ address, disks, systemDisk }, signal) {
+        const disk = disks.find((one) => one.name === systemDisk);
+        if (disk !== undefined && approved !== undefined) await memory.keepDisk(name, disk, approved);
+        // Not graceful: what that does was done before, and Talos would wait for an etcd that has left already.
+        const wipe = { graceful: false, reboot: true, wipe: 'SYSTEM_DISK' as const };
+        await talos({ ...entry, address }, (client) => client.reset(wipe, { signal }));
+      },
+    },
+  };
+}

@@ -1,0 +1,115 @@
+import { defineFault, type ExitCode, faultFrom } from '../../../core/fault.ts';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import type { Gate } from '../../../core/plan/gate.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Millis } from '../../../core/values/millis.ts';
+import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
+import { resetStepId } from '../../../rack/memory/machine-past.ts';
+import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import { operate, type Proposal } from '../../../rack/run/operate.ts';
+import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { type DisksToWrite, viewPlan } from '../../../rack/run/view-plan.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
+import { endingOf, isKubernetesThere } from '../../disruption/without-kubernetes.ts';
+import { judgeEarlierReset } from './earlier-reset.ts';
+import { systemDiskId } from './reset-machine.ts';
+import { resetPlan } from './reset-plan.ts';
+import { resetSite } from './reset-site.ts';
+
+export interface ResetOptions extends RackOptions, Partial<Pick<Allowances, 'offlineBecause'>> {
+  /** Its name in the rack file. */
+  readonly machine: string;
+  readonly approval: Approval;
+  readonly discoveryTimeout: Millis;
+}
+
+const systemDiskUnknown = defineFault<{ name: string }>('installer/system-disk-unknown', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name }) => `Nobody can say by its serial or WWID which disk ${name} runs Talos from`,
+  state: () => 'Nothing was changed.',
+  remedy: () =>
+    'Run the same command again once the machine is up. If it stays: wipe it by other means, for no disk is wiped that cannot be named.',
+});
+
+/** One machine back to maintenance mode: out of Kubernetes, out of etcd, and its system disk wiped. Never throws. */
+export const runReset = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack(options, ports, reset);
+
+const reset = (options: ResetOptions): RackJob =>
+  operate({ steps: async (rack) => resetSteps(rack, options), propose: (rack) => proposeReset(rack, options) });
+
+/** The steps that it may come to, as far as that is known before anybody has looked. */
+export const resetSteps = (rack: OpenRack, options: ResetOptions): Plan =>
+  resetPlan(resetSite(rack, entryOf(options), { isKubeThere: true, isRunning: true, approved: undefined }));
+
+/** One machine out of the cluster and back to maintenance mode, with the disk that is wiped. `tighten`: for who asks more of its volumes. */
+export async function proposeReset(
+  rack: OpenRack,
+  options: ResetOptions,
+  tighten = (copies: Gate) => copies,
+): Promise<Proposal<string> | { readonly early: RunOutcome }> {
+  const { memory, journal, watch } = rack;
+  const { rackFile, machine: name, approval, offlineBecause, stop } = options;
+  const entry = entryOf(options);
+  const isUnderWay = (machine: string) => machine === name;
+  const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
+  const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
+  if (early !== undefined) return { early };
+
+  const talos = observed(rack, entry);
+  const earlier = judgeEarlierReset(memory, name, talos);
+  const isResumed = earlier === 'going-on';
+  const disks = diskToWipe(name, talos, isResumed);
+  // What was approved once is what is wiped, also when the machine has begun to forget it.
+  const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
+  const isKubeThere = await isKubernetesThere(rack);
+  const isRunning = talos?.mode !== 'maintenance';
+  const site = resetSite(rack, entry, { isKubeThere, isRunning, approved, offlineBecause });
+  const plan = resetPlan({ ...site, copies: tighten(site.copies) });
+  const spec = { ...rackFile.spec, machines: [entry] };
+  const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
+  return {
+    view,
+    async ensureReady() {
+      const id = resetStepId(name);
+      const past = earlier === 'void' ? { uncertain: false, confirmed: false } : journal.pastOf(id);
+      // What stands in the way of the wipe is said before anything else is done for it.
+      const wipe = plan.find((step) => step.id === id);
+      await wipe?.check(past, stop).catch((thrown: unknown) => {
+        // A machine that is silent for a moment is waited for by the step itself.
+        if (faultFrom(thrown).kind !== 'environment') throw thrown;
+      });
+      return undefined;
+    },
+    ask: async () => (isResumed ? 'an earlier run' : askApproval(view, [name], approval)),
+    assumed: 'a dry run',
+    async plan(by: string) {
+      const isAnew = earlier === 'void' || memory.resetOf(name).isConfirmed;
+      if (isAnew) await memory.allowReset(name, `reset again, approved by ${by}`);
+      return plan;
+    },
+    ...endingOf(rack, { name, what: `${name} is in maintenance mode`, isKubeThere }),
+  };
+}
+
+const entryOf = ({ rackFile, machine }: ResetOptions): MachineSpec => ensureMachine(rackFile.spec, machine);
+
+const observed = ({ watch, options }: OpenRack, entry: MachineSpec): TalosObservation | undefined => {
+  const resolution = resolveMachine(entry, options.rackFile.spec, watch.rack());
+  return resolution.kind === 'found' ? resolution.machine.talos : undefined;
+};
+
+/** The system disk, which is what is lost; none of a machine in maintenance mode. Fault `installer/system-disk-unknown`. */
+function diskToWipe(name: string, talos: TalosObservation | undefined, isResumed: boolean): DisksToWrite {
+  const disk = talos?.disks.find((one) => one.name === talos.systemDisk);
+  const id = talos === undefined ? undefined : systemDiskId(talos);
+  if (talos?.mode !== 'maintenance' && disk !== undefined && id !== undefined) return new Map([[name, { disk, id }]]);
+  if (talos?.mode === 'maintenance' || isResumed) return new Map();
+  throw systemDiskUnknown({ name });
+}

@@ -1,0 +1,14 @@
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { isStillMeant } from '../remove-dead/fence.ts';
+
+/** The removed machine that an entry still means, by its MAC address or its UUID: its switch would start the old disk. */
+export function removedMeantBy(
+  rack: Pick<OpenRack, 'memory' | 'watch'>,
+  entry: MachineSpec,
+): RemovedMachine | undefined {
+  if (entry.mac !== undefined) return rack.memory.findRemoved([entry.mac]);
+  const removed = rack.memory.removedMachines().findLast(({ name, isReplaced }) => name === entry.name && !isReplaced);
+  return isStillMeant(rack, entry) ? removed : undefined;
+}

@@ -1,0 +1,77 @@
+import type { ExitCode } from '../../../core/fault.ts';
+import type { Millis } from '../../../core/values/millis.ts';
+import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import { operate, type Proposal } from '../../../rack/run/operate.ts';
+import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import { connectTalos, pinTalos } from '../../../talos/index.ts';
+import { type OldDisk, oldDiskOf, wipeMachine } from './wipe-machine.ts';
+
+export interface WipeOptions extends RackOptions {
+  /** Its name in the rack file. */
+  readonly machine: string;
+  readonly approval: Approval;
+  readonly discoveryTimeout: Millis;
+}
+
+/** An old Talos off the disk of a machine in maintenance mode, which would install nothing with it. Never throws. */
+export const runWipe = (options: WipeOptions, ports: RackPorts): Promise<ExitCode> => runOnRack(options, ports, wipe);
+
+const wipe = (options: WipeOptions): RackJob =>
+  operate({
+    steps: async (rack) => [stepFor(rack, options, undefined)],
+    propose: (rack) => proposeWipe(rack, options),
+  });
+
+/** The old Talos of one machine, with the disk that is wiped; without steps when it has none. */
+export async function proposeWipe(
+  rack: OpenRack,
+  options: WipeOptions,
+): Promise<Proposal<string> | { readonly early: RunOutcome }> {
+  const { memory, watch } = rack;
+  const { rackFile, machine: name, approval, stop } = options;
+  const entry = ensureMachine(rackFile.spec, name);
+  const isUnderWay = () => true;
+  const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
+  const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
+  if (early !== undefined) return { early };
+
+  const observation = await machineFinder({ spec: rackFile.spec, ...watch })(entry, stop);
+  const old = oldDiskOf(name, observation);
+  const plan = old === undefined && !observation.holdsMeta ? [] : [stepFor(rack, options, old)];
+  const disks = new Map(old === undefined ? [] : [[name, old]]);
+  const spec = { ...rackFile.spec, machines: [entry] };
+  const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
+  // What our own install has left half done is nobody's data.
+  const losing = old === undefined || memory.unfinishedDisk(name) === old.id ? [] : [name];
+  return {
+    view,
+    assumed: 'a dry run',
+    plan: () => plan,
+    ask: async () => (old === undefined ? 'nobody: its disk is empty already' : askApproval(view, losing, approval)),
+    done: `${name} is in maintenance mode without an old Talos, and may be installed`,
+  };
+}
+
+function stepFor({ memory, watch }: OpenRack, { rackFile, machine }: WipeOptions, old: OldDisk | undefined) {
+  const { spec } = rackFile;
+  return wipeMachine({
+    entry: ensureMachine(spec, machine),
+    approved: old?.id,
+    find: machineFinder({ spec, ...watch }),
+    async wipe({ address, fingerprint = '' }, { disk, id }, signal) {
+      await memory.keepDisk(machine, disk, id);
+      // Before the disk is empty: from then on only the network can boot it.
+      await memory.forgetInstall(machine, `${machine} is wiped`);
+      const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });
+      // META is in use by the Talos that runs, which holds every disk that has one.
+      const device = { name: disk.name, skipVolumeCheck: true };
+      await client.wipeDevices([device], { signal }).finally(() => client.close());
+    },
+  });
+}

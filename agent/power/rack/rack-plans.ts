@@ -1,0 +1,97 @@
+import { nodeReadiness } from '../../../cluster/index.ts';
+import { blocked, done, type Plan, type Step } from '../../../core/plan/step.ts';
+import type { Clock } from '../../../core/ports.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
+import type { MachinePower } from '../../../pxe/index.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { switchOff } from '../../../rack/power/switch-off.ts';
+import { switchOn } from '../../../rack/power/switch-on.ts';
+import { cordonForUpgrade, uncordonAfterUpgrade } from '../../disruption/cordon.ts';
+import { volumesWhole } from '../../disruption/volumes/volumes-whole.ts';
+import { releaseVolumes } from './release-volumes.ts';
+
+export interface SwitchedMachine {
+  readonly entry: MachineSpec;
+  readonly power: MachinePower;
+}
+
+export interface RackPlan {
+  readonly workers: readonly SwitchedMachine[];
+  /** The leader of etcd is the last of them. */
+  readonly controlPlanes: readonly SwitchedMachine[];
+  readonly kube: UseKube;
+  readonly clock: Clock;
+}
+
+const ids = (steps: Plan): readonly string[] => steps.map(({ id }) => id);
+
+/** What comes before the first machine goes. */
+function quietPlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
+  const whole = volumesWhole('volumes-whole', { kube, after: ids(first) });
+  const cordons = names.map((name) => cordonForUpgrade(name, kube, [whole.id]));
+  const released = releaseVolumes(names, { kube, after: ids(cordons) });
+  return [...first, whole, ...cordons, released, volumesWhole('volumes-still-whole', { kube, after: [released.id] })];
+}
+
+/** Nothing writes any more, then the workers go, then the control planes one after another. `first` comes before all that; absent when Kubernetes does not answer. */
+export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, first: Plan | undefined): Plan {
+  const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
+  const quiet = first === undefined ? [] : quietPlan(names, kube, first);
+  const off = ({ entry, power }: SwitchedMachine, after: readonly string[]) =>
+    switchOff({ name: entry.name, power, clock, how: 'gently', after });
+  let before = ids(quiet.slice(-1));
+  const workersOff = workers.map((one) => off(one, before));
+  if (workersOff.length > 0) before = ids(workersOff);
+  const controlPlanesOff = controlPlanes.map((one) => {
+    const step = off(one, before);
+    before = [step.id];
+    return step;
+  });
+  return [...quiet, ...workersOff, ...controlPlanesOff];
+}
+
+/** Control planes until Kubernetes answers, then all others, and pods only when the machines with their volumes are back. */
+export function rackOnPlan({ workers, controlPlanes, kube, clock }: RackPlan, hasVolumes: boolean): Plan {
+  const on = ({ entry, power }: SwitchedMachine, after: readonly string[]) => switchOn({ entry, power, clock, after });
+  // It waits beside the switches: one control plane that stays dead holds up nobody.
+  const api = { ...checkApi({ kube, after: [] }), timeout: minutes(45) };
+  const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
+  const back = nodesBack(names, { kube, clock, after: [api.id] });
+  const uncordons = names.map((name) => uncordonAfterUpgrade(name, kube, [back.id]));
+  return [
+    ...controlPlanes.map((one) => on(one, [])),
+    api,
+    ...workers.map((one) => on(one, [api.id])),
+    back,
+    ...uncordons,
+    ...(hasVolumes ? [volumesWhole('volumes-whole', { kube, after: ids(uncordons) })] : []),
+  ];
+}
+
+/** Large servers start for ten minutes. Whoever is not there by then keeps the others from their work no longer. */
+const longestWait: Millis = minutes(20);
+
+function nodesBack(
+  names: readonly string[],
+  { kube, clock, after }: Pick<RackPlan, 'kube' | 'clock'> & { readonly after: readonly string[] },
+): Step {
+  let since: Millis | undefined;
+  return {
+    id: 'nodes-back',
+    title: `All ${names.length} nodes are Ready, or ${longestWait / minutes(1)} minutes have passed`,
+    after,
+    timeout: minutes(45),
+    check: (_past, signal) =>
+      kube(async (client) => {
+        since ??= clock.monotonic();
+        const nodes = await client.list('v1', 'Node', undefined, signal);
+        const away = nodes.flatMap((node) => {
+          const is = nodeReadiness(node);
+          return is.kind === 'ready' || !names.includes(node.metadata.name) ? [] : [is.reason];
+        });
+        return away.length === 0 || clock.monotonic() - since >= longestWait ? done : blocked(away.join('; '));
+      }),
+  };
+}

@@ -1,0 +1,92 @@
+import type { ExitCode } from '../../../core/fault.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { ensureSwitched } from '../../../rack/power/ensure-switched.ts';
+import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import { operate, type Proposal } from '../../../rack/run/operate.ts';
+import { runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import { mayHaveVolumes } from '../../disruption/volumes/volumes-after-return.ts';
+import { volumesWhole } from '../../disruption/volumes/volumes-whole.ts';
+import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
+import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { backupSite } from '../../etcd/backup/backup-site.ts';
+import { removedMeantBy } from '../../node/returned/removed-meant-by.ts';
+import { isQuiet } from './is-quiet.ts';
+import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
+
+export interface RackPowerOptions extends RackOptions {
+  readonly wish: 'on' | 'off';
+  readonly approval: Approval;
+}
+
+/** A whole rack off, or on again, in the order in which nothing is lost. Never throws. */
+export const runRackPower = (options: RackPowerOptions, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack(options, ports, (complete) =>
+    operate({
+      // An operator may go on against its gate.
+      steps: async ({ cluster }) => [volumesWhole('volumes-whole', { kube: cluster.kube, after: [] })],
+      propose: (rack) => propose(rack, complete),
+    }),
+  );
+
+async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Promise<Proposal<unknown>> {
+  const { options, cluster, ports, claim, watch } = rack;
+  const { spec } = options.rackFile;
+  // What was removed must not come back, and is no part of the rack.
+  const machines = spec.machines.filter((entry) => removedMeantBy(rack, entry) === undefined);
+  const switched: SwitchedMachine[] = [];
+  for (const entry of machines) switched.push({ entry, power: ensureSwitched(entry, await rack.power(entry)) });
+  const isKubeThere = wish === 'off' && (await isKubernetesThere(rack));
+  const leader = wish === 'off' ? await leaderAmong(rack, machines) : undefined;
+  const those = (role: MachineSpec['role']) => switched.filter(({ entry }) => entry.role === role);
+  const plan = {
+    ...{ kube: cluster.kube, clock: ports.clock, workers: those('worker') },
+    controlPlanes: those('controlplane').toSorted(
+      (one, other) => Number(one.entry.name === leader) - Number(other.entry.name === leader),
+    ),
+  };
+  const isPrepared = isKubeThere && (await isQuiet(plan, options.stop));
+  const planNow = () => {
+    if (wish === 'on') return rackOnPlan(plan, mayHaveVolumes(spec));
+    if (!isKubeThere || isPrepared) return rackOffPlan(plan, undefined);
+    return rackOffPlan(plan, [backUpFirst({ ...backupSite(rack), after: [] }), claim.step]);
+  };
+  const view = await viewPlan(
+    { spec: { ...spec, machines }, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
+    planNow(),
+  );
+  return {
+    view,
+    async ask() {
+      if (wish === 'on') return 'nobody';
+      // Nobody can say then what still writes, and no backup is taken.
+      return isKubeThere
+        ? askApproval(view, [], approval)
+        : askApproval(view, [spec.name], approval, 'cuts the power, while Kubernetes does not answer, of');
+    },
+    assumed: undefined,
+    plan: planNow,
+    done: wish === 'off' ? `${spec.name} is off` : `${spec.name} is on, and its nodes may be given pods`,
+    ...(wish === 'off' ? { next: 'rackwright rack on' } : {}),
+  };
+}
+
+/** Who leads etcd goes last, so that it has to choose another leader as seldom as can be. */
+async function leaderAmong(
+  { cluster, options }: OpenRack,
+  machines: readonly MachineSpec[],
+): Promise<string | undefined> {
+  const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
+  const leads = await Promise.all(
+    controlPlanes.map((entry) =>
+      cluster
+        .talos(entry, (client) => client.etcdStatus({ signal: options.stop }))
+        .then(
+          ({ leader, memberId }) => leader === memberId,
+          () => false,
+        ),
+    ),
+  );
+  return controlPlanes[leads.indexOf(true)]?.name;
+}

@@ -1,0 +1,13 @@
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
+
+/** Its etcd answers, and knows no leader. */
+export const isCutOff = (
+  { talos }: Pick<ClusterAccess, 'talos'>,
+  entry: MachineSpec,
+  signal: AbortSignal,
+): Promise<boolean> =>
+  talos(entry, (client) => client.etcdStatus({ signal })).then(
+    ({ leader }) => leader === undefined,
+    () => false,
+  );

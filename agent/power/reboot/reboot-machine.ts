@@ -1,0 +1,54 @@
+import type { Gate } from '../../../core/plan/gate.ts';
+import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
+import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
+import { readBootEntries } from '../../../talos/index.ts';
+import { handOver } from '../../disruption/forfeit-leadership.ts';
+import type { GoingDown } from '../../disruption/gates/going-down-gates.ts';
+import { ensureSameMachine } from '../../etcd/member/ensure-same-machine.ts';
+import { wipeEtcd } from '../../etcd/member/wipe-etcd.ts';
+
+export const rebootStepId = (name: string) => `reboot/${name}`;
+
+export interface RebootMachine {
+  readonly entry: MachineSpec;
+  readonly find: FindMachine;
+  readonly talos: ClusterAccess['talos'];
+  readonly gates: readonly Gate<GoingDown>[];
+  /** The partition with the data of etcd is wiped on the way. */
+  readonly isEmptying: boolean;
+}
+
+/** A control plane runs in another boot than the one in which it was told. */
+export const rebootMachine = ({ entry, find, talos, gates, isEmptying }: RebootMachine): Step =>
+  defineStep<GoingDown>({
+    id: rebootStepId(entry.name),
+    title: `${entry.name} boots anew${isEmptying ? ', without its data of etcd' : ''}`,
+    machine: entry.name,
+    after: [],
+    timeout: minutes(30),
+    once: true,
+    gates,
+    async check({ confirmed, uncertain, memory }, signal) {
+      if (confirmed) return done;
+      const observation = await find(entry, signal);
+      const { stage, bootMark } = observation;
+      if (uncertain && memory?.['bootMark'] !== bootMark) return done;
+      if (stage !== 'running' && stage !== 'booting') return blocked(stage);
+      const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
+      return todo('has not booted since', {
+        found: { observation, entries, isWritten: false },
+        memory: { bootMark },
+        untouched: true,
+      });
+    },
+    apply: ({ observation }, signal) =>
+      talos(entry, async (client) => {
+        if (isEmptying) return wipeEtcd(client, observation, signal);
+        await ensureSameMachine(client, observation, signal);
+        await handOver(client, signal);
+        await client.reboot('DEFAULT', { signal });
+      }),
+  });

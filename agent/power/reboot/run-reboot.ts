@@ -1,0 +1,129 @@
+import type { Journal } from '../../../core/journal/journal.ts';
+import { inSequence } from '../../../core/plan/in-sequence.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { findEtcdData } from '../../../rack/access/ask-etcd.ts';
+import { askEtcdWithout } from '../../../rack/access/etcd-cluster.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { forgetSteps } from '../../../rack/memory/forget-steps.ts';
+import type { Approval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { readStage } from '../../../talos/index.ts';
+import { uncordonAfterUpgrade } from '../../disruption/cordon.ts';
+import { emptyMachine } from '../../disruption/cordon-and-drain.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
+import { goingDownGates } from '../../disruption/gates/going-down-gates.ts';
+import { noMemberGate } from '../../disruption/gates/no-member-gate.ts';
+import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
+import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { joinMember } from '../../etcd/member/join-member.ts';
+import { memberSite } from '../../etcd/member/member-site.ts';
+import { besideVip } from './beside-vip.ts';
+import { isCutOff } from './is-cut-off.ts';
+import { rebootMachine, rebootStepId } from './reboot-machine.ts';
+
+export interface RebootWish extends Pick<Allowances, 'offlineBecause'> {
+  readonly approval: Approval;
+}
+
+const backStepId = (name: string) => `rebooted/${name}`;
+
+/** A machine was told to boot, and was not given back to the cluster yet: that it is silent is no death. */
+export function isRebooting(journal: Pick<Journal, 'pastOf'>, name: string): boolean {
+  const { uncertain, confirmed } = journal.pastOf(rebootStepId(name));
+  return (uncertain || confirmed) && !journal.pastOf(backStepId(name)).confirmed;
+}
+
+/** One control plane through a boot, with all the care of an upgrade. */
+export function rebootPlan(
+  rack: OpenRack,
+  entry: MachineSpec,
+  { isEmptying = false, offlineBecause }: Partial<Allowances> & { readonly isEmptying?: boolean } = {},
+): Plan {
+  const { cluster, claim, watch, options } = rack;
+  const { spec } = options.rackFile;
+  const { name } = entry;
+  const { controlPlanes, backup } = memberSite(rack);
+  const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
+  const find = machineFinder({ spec, ...watch });
+  const site = {
+    spec,
+    cluster,
+    claim,
+    askEtcd,
+    find,
+    clock: rack.ports.clock,
+    offlineBecause,
+    outageBecause: undefined,
+  };
+  const askRest = async (signal: AbortSignal) =>
+    (await isCutOff(cluster, entry, signal))
+      ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
+      : askEtcd(signal);
+  const gates = [
+    ...goingDownGates(entry, { ...site, askEtcd: askRest }),
+    ...(isEmptying ? [noMemberGate(name, askEtcd)] : []),
+  ];
+  return inSequence([
+    claim.step,
+    backUpFirst({ ...backup, after: [] }),
+    ...emptyMachine(entry, site, []),
+    rebootMachine({ entry, find, talos: cluster.talos, gates, isEmptying }),
+    joinMember(name, { after: [], ask: askEtcd }),
+    settleUpgrade({ ...site, entry, after: [] }),
+    { ...uncordonAfterUpgrade(name, cluster.kube, []), id: backStepId(name) },
+    ...volumesAfterReturn(name, { spec, kube: cluster.kube }, []),
+  ]);
+}
+
+/** Shows that plan, asks, and does it or what is left of it. Data of an etcd that has removed the machine are wiped, for its typed name. */
+export const runReboot = (
+  open: OpenRack,
+  name: string,
+  { approval, offlineBecause }: RebootWish,
+): Promise<RunOutcome> =>
+  besideVip(open, name, async (rack) => {
+    const { journal, options } = rack;
+    const entry = ensureMachine(options.rackFile.spec, name);
+    const isEmptying = await hasVoidData(rack, entry);
+    // A boot that has not helped is not the one that is needed.
+    const isAnew = isEmptying || !isRebooting(journal, name);
+    const plan = rebootPlan(rack, entry, { isEmptying, offlineBecause });
+    const losing = isEmptying
+      ? { names: [name], does: 'wipes the data of etcd, and with EPHEMERAL what pods keep there, on' }
+      : undefined;
+    return runProposal(rack, {
+      ...(await proposeSteps(rack, plan, {
+        machines: [entry],
+        approval,
+        losing,
+        done: `${name} has booted, and votes in etcd`,
+      })),
+      async plan(by) {
+        if (isAnew && !options.readOnly)
+          await forgetSteps(journal, [rebootStepId(name), backStepId(name)], `reboot approved by ${by}`);
+        return plan;
+      },
+    });
+  });
+
+/** With them its etcd never starts again. Data first: who joins meanwhile is a member before it has any. */
+async function hasVoidData(rack: OpenRack, entry: MachineSpec): Promise<boolean> {
+  const {
+    cluster,
+    options: { stop },
+  } = rack;
+  const data = await cluster
+    .talos(entry, async (client) =>
+      (await readStage(client, { signal: stop })).stage === 'resetting' ? 'none' : findEtcdData(client, stop),
+    )
+    .catch(() => undefined);
+  if (data !== 'some') return false;
+  const { members } = await cluster.etcdCluster(memberSite(rack).controlPlanes, stop);
+  return members.length > 0 && !members.some(({ hostname }) => hostname === entry.name);
+}

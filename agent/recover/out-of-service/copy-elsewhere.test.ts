@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest';
+import type { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
+import { copyElsewhere } from './copy-elsewhere.ts';
+
+const holders = ({ kubernetes }: MortalRack) => kubernetes.linstor.volumes.copies.get('orders');
+
+describe('a volume with a copy on a worker that stays away', () => {
+  it('gets one more elsewhere, which the next run waits for when the first was broken off', async () => {
+    const rack = await withDeadWorker({ workers: 5 });
+    expect(await rack.run(copyElsewhere, 'node-1', (_step, leave) => leave())).toBe('interrupted');
+    expect([await rack.run(copyElsewhere, 'node-1'), await rack.run(copyElsewhere, 'node-1')]).toEqual([
+      'done',
+      'shown',
+    ]);
+    expect(holders(rack)).toEqual(['node-1', 'node-2', 'node-3', 'node-4']);
+  });
+
+  it.each([
+    ['no other machine has a pool', 3],
+    ['what is left is no majority, and may be out of date', 2],
+    ['it has no other', 1],
+  ])('gets none, and is not called mended, when %s', async (_when, copies) => {
+    const rack = await withDeadWorker({ copies, workers: 3 });
+    expect([await rack.run(copyElsewhere, 'node-1'), holders(rack)?.length]).toEqual([
+      'agent/storage-not-mended',
+      copies,
+    ]);
+  });
+});

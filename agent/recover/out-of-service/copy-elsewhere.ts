@@ -1,0 +1,44 @@
+import { readWishedCopies } from '../../../cluster/index.ts';
+import { inSequence } from '../../../core/plan/in-sequence.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Approval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { awaitWhole } from '../../storage/repair/await-whole.ts';
+import { copyStep } from '../../storage/repair/propose-repairs.ts';
+import { notMended } from '../../storage/repair/repair-faults.ts';
+import { repairSite } from '../../storage/repair/repair-site.ts';
+import { judgeAbsence, type Shortage, withoutNode } from './judge-absence.ts';
+
+/** What volumes lack now without this machine. Fault `agent/no-linstor`. */
+export async function readShortages(rack: OpenRack, name: string): Promise<readonly Shortage[]> {
+  const { stop } = rack.options;
+  const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
+  return judgeAbsence(await repairSite(rack).read(stop), wished, name);
+}
+
+/** Volumes get their number of copies on other machines; those on this one stay. Fault `agent/storage-not-mended`. */
+export async function copyElsewhere(
+  rack: OpenRack,
+  entry: MachineSpec,
+  { approval }: { readonly approval: Approval },
+): Promise<RunOutcome> {
+  const { name } = entry;
+  const site = repairSite(rack);
+  const others = { ...site, read: async (signal: AbortSignal) => withoutNode(await site.read(signal), name) };
+  const shortages = await readShortages(rack, name);
+  const plan = shortages
+    .filter(({ orders, reasons }) => orders.length > 0 || reasons.length === 0)
+    .flatMap(({ resource, orders }) =>
+      inSequence([...orders.map((order) => copyStep(order, site)), awaitWhole(resource, others, [])]),
+    );
+  const troubles = shortages.flatMap(({ reasons }) => reasons);
+  for (const trouble of troubles)
+    rack.options.emit({ type: 'plan.doubted', reason: `Not mended by this: ${trouble}.` });
+  const done = `volumes have all their copies without ${name}`;
+  const outcome = await runProposal(rack, await proposeSteps(rack, plan, { machines: [entry], approval, done }));
+  if (troubles.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw notMended({ troubles });
+  return outcome;
+}

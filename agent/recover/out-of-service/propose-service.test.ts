@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { isOutOfService } from '../../../cluster/index.ts';
+import type { MachinePower } from '../../../pxe/index.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import type { MortalCommand } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
+import { leaveCluster } from '../../node/remove/run-remove.ts';
+import { proposeOutOfService } from './propose-service.ts';
+
+const taint: MortalCommand = async (rack, entry, wish) =>
+  runProposal(rack, await proposeOutOfService(rack, entry, wish));
+const commands = [
+  ['tainted', taint],
+  ['removed', leaveCluster],
+] as const;
+
+it.each(commands)('a worker that comes back during the backup is not %s', async (_what, command) => {
+  const rack = await withDeadWorker();
+  const outcome = await rack.run(command, 'node-1', (step) => {
+    if (step === 'backup-etcd') rack.machines.boot(rack.machine('node-1'));
+  });
+  expect([outcome, rack.kubernetes.nodes().some(isOutOfService)]).toEqual(['installer/not-silent', false]);
+});
+
+it.each(commands)(
+  'a worker that is switched on during the backup, and still silent, is not %s',
+  async (_what, command) => {
+    const rack = await withDeadWorker();
+    let state = 'off';
+    rack.power = { by: 'its switch', status: async () => state } as unknown as MachinePower;
+    const outcome = await rack.run(command, 'node-1', (step) => {
+      if (step === 'backup-etcd') state = 'on';
+    });
+    expect(outcome).toBe('agent/on-again');
+  },
+);
+
+it.each(commands)('a worker without a switch is not %s without its typed name', async (_what, command) => {
+  const unnamed: MortalCommand = (rack, entry, wish) =>
+    command(rack, entry, { ...wish, approval: { ...wish.approval, confirm: [] } });
+  expect(await (await withDeadWorker()).run(unnamed, 'node-1')).toBe('installer/not-approved');
+});

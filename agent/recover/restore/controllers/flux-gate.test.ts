@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest';
+import { fluxObjects, type KubeClient, type KubeObject } from '../../../../cluster/index.ts';
+import type { FluxSource, RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
+import { rackWith } from '../../../../test/catalog/rack-with.ts';
+import { fluxGate } from './flux-gate.ts';
+
+const source = { kind: 'OCIRepository', url: 'oci://registry.lab/a', tag: 'v2', path: './', insecure: false } as const;
+const platform = rackWith({});
+const following = (from: FluxSource | undefined) =>
+  ({ ...platform, flux: { ...platform.flux, source: from } }) as RackSpec;
+const backupOf = (from: FluxSource, more = {}) =>
+  Object.values(fluxObjects(from)).map((one) => ({ ...one, spec: { ...(one['spec'] as object), ...more } }));
+
+async function answer(spec: RackSpec, restored: readonly KubeObject[]): Promise<string> {
+  const client: Partial<KubeClient> = {
+    get: async (_version, kind) => restored.find((one) => one.kind === kind),
+    list: async () => [],
+  };
+  const said = await fluxGate(spec, (use) => use(client as KubeClient)).check(undefined, new AbortController().signal);
+  return said.kind === 'stop' ? said.fault.message : said.kind;
+}
+
+describe('Flux after a restore', () => {
+  it('goes on with the source of the rack file, however often it looks there', async () => {
+    expect(await answer(following(source), backupOf(source, { interval: '5m', suspend: false }))).toBe('pass');
+  });
+
+  it.each([
+    ['ref.tag of OCIRepository flux-system is "v1", not "v2"', backupOf({ ...source, tag: 'v1' })],
+    ['url of', backupOf({ ...source, url: 'oci://10.0.0.1:5000/a' })],
+    ['path of', backupOf({ ...source, path: 'old' })],
+    ['ref.semver of', backupOf(source, { ref: { tag: 'v2', semver: '1.x' } })],
+    ['suspend of', backupOf(source, { suspend: true })],
+    ['no OCIRepository', []],
+  ])('stays held for: %s', async (difference, restored) => {
+    expect(await answer(following(source), restored)).toContain(difference);
+  });
+
+  it('stays held without a source when the backup lacks releases of the platform', async () => {
+    expect(await answer(following(undefined), [])).toMatch(/HelmRelease \S+ is missing/);
+  });
+});

@@ -1,0 +1,67 @@
+import { diffPlatform, dig, fluxObjects, type KubeClient } from '../../../../cluster/index.ts';
+import { defineFault } from '../../../../core/fault.ts';
+import { type Gate, pass, stop } from '../../../../core/plan/gate.ts';
+import type { FluxSource, RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
+import type { UseKube } from '../../../../rack/access/cluster-access.ts';
+
+const fluxDiffers = defineFault<{ differences: readonly string[] }>('agent/flux-differs', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ differences }) =>
+    `The backup has Flux bring something else than the rack file: ${differences.slice(0, 10).join('; ')}`,
+  state: () =>
+    'etcd and Kubernetes live. Flux and LINSTOR are held still: no release goes back, and nothing is pruned.',
+  remedy: () =>
+    'Put right what is named (kubectl edit; rackwright platform diff has the values), and run the same command again. Where the backup is right: rackwright recover --override flux-compared=REASON.',
+});
+
+/** The keys that say what is applied. The rest of the tree follows from them, once the source is fetched anew. */
+const decisive = [
+  ['source', 'url'],
+  ...['branch', 'tag', 'semver', 'name', 'commit', 'digest'].map((key) => ['source', 'ref', key] as const),
+  ['source', 'suspend'],
+  ['kustomization', 'path'],
+  ['kustomization', 'sourceRef', 'kind'],
+  ['kustomization', 'sourceRef', 'name'],
+  ['kustomization', 'suspend'],
+] as const;
+
+/** What Flux is told by a restored etcd is what the rack file tells it: its source, or without one the whole platform. */
+export const fluxGate = (spec: RackSpec, kube: UseKube): Gate => ({
+  id: 'flux-compared',
+  title: 'Flux would bring what the rack file says',
+  async check(_found, signal) {
+    const { source } = spec.flux;
+    const differences = await kube((client) =>
+      source === undefined ? comparePlatform(spec, client) : compareSource(source, client, signal),
+    );
+    return differences.length === 0 ? pass : stop(fluxDiffers({ differences }));
+  },
+});
+
+async function compareSource(source: FluxSource, client: KubeClient, signal: AbortSignal): Promise<readonly string[]> {
+  const differences: string[] = [];
+  for (const [which, wanted] of Object.entries(fluxObjects(source))) {
+    const { apiVersion, kind, metadata } = wanted;
+    const restored = await client.get(apiVersion, kind, metadata.name, metadata.namespace, signal);
+    if (restored === undefined) {
+      differences.push(`it has no ${kind} ${metadata.name}`);
+      continue;
+    }
+    for (const [, ...path] of decisive.filter(([of]) => of === which)) {
+      const [is, should] = [restored, wanted].map((one) => wordFor(dig(one, 'spec', ...path)));
+      if (is !== should) differences.push(`${path.join('.')} of ${kind} ${metadata.name} is ${is}, not ${should}`);
+    }
+  }
+  return differences;
+}
+
+const wordFor = (value: unknown) => (value === undefined || value === false ? 'unset' : JSON.stringify(value));
+
+const comparePlatform = async (spec: RackSpec, client: KubeClient) => [
+  ...new Set(
+    (await diffPlatform(spec, client)).map(
+      ({ object, change }) => `${object} ${change === 'add' ? 'is missing' : 'differs'}`,
+    ),
+  ),
+];

@@ -1,0 +1,71 @@
+import { defineFault } from '../../../core/fault.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { parseOverrides } from '../../../installer/checks/override.ts';
+import { proposeInstall } from '../../../installer/plan/propose-install.ts';
+import { installMachine } from '../../../installer/steps/install-machine.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { forgetInstall } from '../../node/add/forget-install.ts';
+import { joiningRack } from '../../node/add/joining-rack.ts';
+import { machinesOnly } from '../../node/add/machines-only.ts';
+import type { AddWish } from '../../node/add/run-node-add.ts';
+import { noteRemoved } from '../../node/remove-dead/note-removed.ts';
+import { proveSilent } from '../../node/remove-dead/prove-silent.ts';
+import { removeDeadSite } from '../../node/remove-dead/remove-dead-site.ts';
+import { isOtherMachine } from '../../node/replace/judge-slot.ts';
+import { isRemoved, slotOf } from '../../node/replace/slot-of.ts';
+import { withPredecessorGates } from '../../node/returned/predecessor-gate.ts';
+import type { Lives } from './sort-by-life.ts';
+import { findSource } from './source/find-source.ts';
+
+export const nobodyLives = defineFault<undefined>('agent/no-control-plane-lives', {
+  kind: 'operator',
+  exitCode: 3,
+  title: () => 'No control plane answers that etcd could begin on',
+  state: () => 'Nothing was changed.',
+  remedy: () =>
+    'Bring one of them back. If all are gone for good, put mac or uuid, and disk, of another machine into the entry of one, and run the same command again.',
+});
+
+/**
+ * Where no control plane is left: installs one that the rack file names in the place of a dead one, or that has lost its config. Its etcd
+ * waits then. Nothing is given up without a whole backup. Faults `agent/no-control-plane-lives`, `agent/no-whole-backup`.
+ */
+export async function installSuccessor(
+  rack: OpenRack,
+  { living, blank, dead }: Lives,
+  wish: AddWish,
+): Promise<RunOutcome> {
+  const { memory, options } = rack;
+  const isOther = (one: MachineSpec) => isOtherMachine(slotOf(rack, one));
+  const isDue = ({ name }: MachineSpec) => !memory.installOf(name).isConfirmed && !isRemoved(rack, name);
+  const [entry] = [...living, ...blank, ...dead.filter(isDue), ...dead.filter(isOther)];
+  if (entry === undefined) throw nobodyLives(undefined);
+  const { name } = entry;
+  await findSource(rack, []);
+  if (memory.installOf(name).isConfirmed) {
+    const { silence, removed } = removeDeadSite(rack, entry, { isKubeThere: false });
+    const silent = proveSilent({ ...silence, name });
+    const plan = isOther(entry)
+      ? [silent, noteRemoved(name, { ...removed, after: [silent.id] })]
+      : [forgetInstall(name, memory, [])];
+    if (isOther(entry))
+      options.emit({ type: 'plan.doubted', reason: `Go on only when the old ${name} is switched off for good.` });
+    const losing = { names: [name], does: 'gives up' };
+    const outcome = await runProposal(
+      rack,
+      await proposeSteps(rack, plan, { ...wish, machines: [entry], losing, done: `the place of ${name} is free` }),
+    );
+    if (outcome.kind !== 'done') return outcome;
+  }
+  const proposal = await proposeInstall(joiningRack(rack), {
+    ...machinesOnly(wish, options.rackFile.spec.name),
+    overrides: parseOverrides({ overrides: wish.overrides, rackFile: options.rackFile }),
+    planOf: ({ machine }) => withPredecessorGates(rack, [{ ...installMachine(machine(name)), after: [] }]),
+    concerns: (machine) => machine === name,
+    done: `${name} is installed`,
+  });
+  return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
+}

@@ -1,0 +1,91 @@
+import type { Plan, Step } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
+import type { Approval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { Proposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import { outcomeOf } from '../../../rack/run/run-outcome.ts';
+import { findFence } from '../../node/remove-dead/fence.ts';
+import { isRemoved } from '../../node/replace/slot-of.ts';
+import { restorePlan } from './restore-plan.ts';
+import { leaderlessGate, type RestoreWish, restoreSite } from './restore-site.ts';
+import type { Lives } from './sort-by-life.ts';
+import { findSource } from './source/find-source.ts';
+import { whatIsLost } from './source/what-is-lost.ts';
+import { stayLeaderless } from './stay-leaderless.ts';
+
+type Survivors = Pick<RestoreWish, 'living'> & Pick<Lives, 'dead'>;
+
+/** etcd from the backup that knows most, on the control planes that live. Fault `agent/no-whole-backup`. */
+export async function proposeRestore(
+  rack: OpenRack,
+  { living, dead }: Survivors,
+  approval: Approval,
+): Promise<Proposal<'flags' | 'prompt'>> {
+  const { memory, options, ports } = rack;
+  const { rackFile, readOnly, emit } = options;
+  const { backup, identities } = await findSource(rack, living);
+  const fenced = await fencesOf(rack, dead);
+  const planNow = () =>
+    restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+  const plan = planNow();
+  return {
+    ...(await proposeSteps(rack, plan, {
+      machines: [...living, ...dead],
+      approval,
+      losing: { names: [rackFile.spec.name], does: 'takes back to the moment of a backup' },
+      done: `etcd lives again on ${living.map(({ name }) => name).join(', ')}, as it was ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
+    })),
+    async ensureReady() {
+      emit({ type: 'plan.doubted', reason: whatIsLost(backup, ports.clock.now().getTime()) });
+      if (dead.length > 0) emit({ type: 'plan.doubted', reason: firstBringBack(fenced) });
+      // Who was given up by an earlier run is listened to once, by the plan itself.
+      const isNew = ({ id, machine = '' }: Step) => id.startsWith('silent/') && !isRemoved(rack, machine);
+      const starting = living.length > dead.length ? [stayLeaderless(leaderlessGate(rack, living), ports.clock)] : [];
+      return outcomeOf(await rack.execute([...starting, ...plan.filter(isNew)]));
+    },
+    async plan(by) {
+      if (!readOnly) await memory.restore.begin(`restore of ${backup?.path ?? ''}, approved by ${by}`);
+      return planNow();
+    },
+    next: 'rackwright recover',
+  };
+}
+
+/** What is left of a restore once a machine was told to begin with the backup: nothing is wiped any more, and no name is typed. */
+export async function proposeRestOfRestore(
+  rack: OpenRack,
+  { living, dead }: Survivors,
+  approval: Approval,
+): Promise<Proposal<'flags' | 'prompt'>> {
+  const isTold = rack.memory.restore.stage() === 'told';
+  const { backup, identities } = isTold ? await findSource(rack, []) : { backup: undefined, identities: [] };
+  const fenced = await fencesOf(
+    rack,
+    dead.filter(({ name }) => isRemoved(rack, name)),
+  );
+  const whole = restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+  const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isTold ? 0 : 1));
+  const plan = rest.map((step) => ({ ...step, after: step.after.filter((id) => rest.some((one) => one.id === id)) }));
+  const done = 'etcd lives again, and its controllers run';
+  return { ...(await proposeSteps(rack, plan, { machines: living, approval, done })), next: 'rackwright recover' };
+}
+
+const fencesOf = (rack: OpenRack, dead: readonly MachineSpec[]) =>
+  Promise.all(dead.map(async (entry) => ({ entry, fence: await findFence(rack, entry) })));
+
+/** The steps that it may come to, as far as that is known before anybody has looked. */
+export function restoreSteps(rack: OpenRack): Plan {
+  const [first, ...others] = rack.options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
+  if (first === undefined) return [];
+  return restorePlan(restoreSite(rack, { living: [first, ...others], dead: [], backup: '', identities: [] }));
+}
+
+function firstBringBack(dead: RestoreWish['dead']): string {
+  const names = dead.map(({ entry }) => entry.name).join(' or ');
+  const loose = dead.flatMap(({ entry, fence }) => (fence === undefined ? [entry.name] : []));
+  const first = `Switch on ${names} first if that is possible at all: a member that returns loses nothing.`;
+  if (loose.length === 0) return `${first} This plan switches them off.`;
+  return `${first} Go on only when ${loose.join(' and ')} are switched off for good: if they came back together, there would be two clusters.`;
+}

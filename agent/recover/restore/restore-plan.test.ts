@@ -1,0 +1,95 @@
+import { describe, expect, it } from 'vitest';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { type EtcdData, emptyEtcd } from './empty-etcd.ts';
+import { restoreEtcd } from './restore-etcd.ts';
+import { restorePlan } from './restore-plan.ts';
+import { leaderlessGate } from './restore-site.ts';
+import { stayLeaderless } from './stay-leaderless.ts';
+
+const [cp1, cp2, cp3] = healthySpec.machines as readonly [never, never, never];
+const { signal } = new AbortController();
+const never = { uncertain: false, confirmed: false };
+const fail = () => Promise.reject(new Error('is not asked here'));
+
+describe('restorePlan', () => {
+  it('fences the dead, empties the machine that begins anew last, and lets the others join after it', () => {
+    const plan = restorePlan({
+      living: [cp1, cp3],
+      dead: [
+        {
+          silence: {
+            ...{ name: 'cp-2', addresses: () => [], isIt: () => true },
+            ...{ look: fail, kube: fail, clock: new VirtualClock() },
+          },
+          removed: { isNoted: () => false, note: fail },
+        },
+      ],
+      gates: [],
+      compared: [],
+      empty: { find: fail, dataOf: fail, wipe: fail },
+      restore: { askEtcd: fail, begin: fail },
+      etcdCluster: fail,
+      kube: fail,
+    });
+    expect(plan.map(({ id, after }) => [id, ...after].join(' < '))).toEqual([
+      'silent/cp-2',
+      'quarantine/cp-2 < silent/cp-2',
+      'empty-etcd/cp-3 < quarantine/cp-2',
+      'empty-etcd/cp-1 < quarantine/cp-2 < empty-etcd/cp-3',
+      'restore-etcd < empty-etcd/cp-1',
+      'hold-controllers < restore-etcd',
+      'join-etcd/cp-3 < restore-etcd',
+      'kubernetes-api < restore-etcd < join-etcd/cp-3',
+      'release-controllers < hold-controllers < kubernetes-api',
+    ]);
+  });
+});
+
+describe('emptyEtcd', () => {
+  const stepWith = (data: EtcdData) =>
+    emptyEtcd({
+      ...{ entry: cp2, after: [], gates: [], wipe: fail },
+      find: async () => ({ stage: 'running' }) as TalosObservation,
+      dataOf: async () => data,
+    });
+
+  it.each<[EtcdData, string]>([
+    ['some', 'todo'],
+    ['none', 'blocked'],
+    [{ why: 'its files cannot be listed' }, 'blocked'],
+    ['waits', 'done'],
+  ])('with data %j is %s', async (data, kind) => {
+    expect(await stepWith(data).check(never, signal)).toMatchObject({ kind });
+  });
+
+  it('never takes the new data for the old ones', async () => {
+    expect(await stepWith('some').check({ uncertain: false, confirmed: true }, signal)).toEqual({ kind: 'done' });
+  });
+});
+
+describe('restoreEtcd', () => {
+  it('tells no second machine while it is open what the first one has begun', async () => {
+    const step = restoreEtcd({ entry: cp1, after: [], askEtcd: async () => ({ kind: 'waiting' }), begin: fail });
+    const told = (machine: string) => step.check({ uncertain: true, confirmed: false, memory: { machine } }, signal);
+    await expect(told('cp-3')).rejects.toMatchObject({ code: 'agent/restore-begun-elsewhere', exitCode: 3 });
+    expect(await told('cp-1')).toMatchObject({ kind: 'todo', untouched: true });
+  });
+});
+
+describe('stayLeaderless', () => {
+  it('waits for three minutes, and ends the restore when a member knows a leader', async () => {
+    const clock = new VirtualClock();
+    const status: { leader?: bigint } = {};
+    const rack = { cluster: { talos: async () => status } } as unknown as OpenRack;
+    const step = stayLeaderless(leaderlessGate(rack, [cp1]), clock);
+    expect(await step.check(never, signal)).toMatchObject({ kind: 'blocked' });
+    await clock.sleep(minutes(3));
+    expect(await step.check(never, signal)).toEqual({ kind: 'done' });
+    status.leader = 1n;
+    await expect(step.check(never, signal)).rejects.toMatchObject({ code: 'agent/etcd-majority-back' });
+  });
+});

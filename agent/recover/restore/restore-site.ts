@@ -1,0 +1,104 @@
+import { defineFault, Fault } from '../../../core/fault.ts';
+import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { askEtcd, findEtcdData } from '../../../rack/access/ask-etcd.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { openBackup } from '../../etcd/backup/open-backup.ts';
+import { readBackup } from '../../etcd/backup/read-backup.ts';
+import { wipeEtcd } from '../../etcd/member/wipe-etcd.ts';
+import type { Fence } from '../../node/remove-dead/fence.ts';
+import { removeDeadSite } from '../../node/remove-dead/remove-dead-site.ts';
+import { fluxGate } from './controllers/flux-gate.ts';
+import { volumesGate } from './controllers/volumes-gate.ts';
+import type { EtcdData } from './empty-etcd.ts';
+import type { RestoreSite } from './restore-plan.ts';
+
+const majorityBack = defineFault<{ name: string }>('agent/etcd-majority-back', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name }) => `etcd has a leader again, as ${name} says: nothing has to be restored`,
+  state: () => 'Nothing was taken from etcd.',
+  remedy: () => 'Run rackwright recover again: it says what is left to do.',
+});
+
+export interface RestoreWish {
+  readonly living: readonly [MachineSpec, ...MachineSpec[]];
+  readonly dead: readonly { readonly entry: MachineSpec; readonly fence: Fence | undefined }[];
+  readonly backup: string;
+  readonly identities: readonly string[];
+}
+
+/** Joins the steps of a restore to the control planes that live. */
+export function restoreSite(rack: OpenRack, { living, dead, backup, identities }: RestoreWish): RestoreSite {
+  const { watch, cluster, options, ports } = rack;
+  const { talos, etcdCluster, kube } = cluster;
+  return {
+    ...{ living, etcdCluster, kube },
+    dead: dead.map(({ entry, fence }) => {
+      const { silence, removed } = removeDeadSite(rack, entry, { isKubeThere: false });
+      return { silence: { ...silence, name: entry.name }, fence, removed };
+    }),
+    gates: [backupGate(rack, backup, identities), leaderlessGate(rack, [...living, ...dead.map(({ entry }) => entry)])],
+    compared: [
+      volumesGate(cluster, () =>
+        options.rackFile.spec.machines.filter(({ name }) => rack.memory.installOf(name).isConfirmed),
+      ),
+      fluxGate(options.rackFile.spec, kube),
+    ],
+    empty: {
+      find: machineFinder({ ...options.rackFile, ...watch }),
+      dataOf: (entry, signal) =>
+        talos(entry, async (client): Promise<EtcdData> => {
+          const data = await findEtcdData(client, signal);
+          if (data !== 'none') return data;
+          return (await askEtcd(client, signal)).kind === 'waiting' ? 'waits' : 'none';
+        }),
+      wipe: (entry, seen, signal) => talos(entry, (client) => wipeEtcd(client, seen, signal)),
+    },
+    restore: {
+      askEtcd: (entry, signal) => talos(entry, (client) => askEtcd(client, signal)),
+      begin: (entry, signal) =>
+        talos(entry, async (client) => {
+          const snapshot = openBackup(backup, identities, ports.files);
+          await client.etcdRecover(snapshot, { signal, deadline: minutes(5) });
+          await client.bootstrap({ recover: true, signal }).catch((thrown: unknown) => {
+            // It has data: the check that follows tells whose.
+            if (!(thrown instanceof Fault && thrown.code === 'talos/already-exists')) throw thrown;
+          });
+        }),
+    },
+  };
+}
+
+/** Who does not answer says nothing against it; one that knows a leader does. */
+export const leaderlessGate = ({ cluster }: OpenRack, members: readonly MachineSpec[]): Gate => ({
+  id: 'etcd-leaderless',
+  title: 'No member of the old etcd knows a leader',
+  isFinal: true,
+  async check(_found, signal) {
+    const leads = await Promise.all(
+      members.map((entry) =>
+        cluster
+          .talos(entry, (client) => client.etcdStatus({ signal }))
+          .then(({ leader }) => leader !== undefined)
+          .catch(() => false),
+      ),
+    );
+    const name = members[leads.indexOf(true)]?.name;
+    return name === undefined ? pass : stop(majorityBack({ name }));
+  },
+});
+
+/** What is given up is in it, and nowhere else then. */
+const backupGate = ({ ports, options }: OpenRack, path: string, identities: readonly string[]): Gate => ({
+  id: 'backup-whole',
+  title: 'The backup can be read whole',
+  isFinal: true,
+  async check() {
+    if (path === '' && options.readOnly) return wait('a dry run takes no snapshot');
+    await readBackup(path, identities, ports);
+    return pass;
+  },
+});

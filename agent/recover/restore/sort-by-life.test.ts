@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { minutes } from '../../../core/values/millis.ts';
+import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { sortByLife } from './sort-by-life.ts';
+
+it('does not take a successor that waits for the dead machine before it, until that was given up', async () => {
+  const rack = await MortalRack.start();
+  for (const name of ['cp-2', 'cp-3']) {
+    rack.machines.off(rack.machine(name));
+    rack.putSpareInto(name);
+  }
+  const sorted: string[][] = [];
+  await rack.run(async (open) => {
+    await open.memory.keepRemoval('cp-3', open.memory.installOf('cp-3').macs);
+    const { living, blank, dead } = await sortByLife(open, minutes(1));
+    sorted.push(...[living, blank, dead].map((those) => those.map(({ name }) => name)));
+    return undefined;
+  }, 'cp-1');
+  expect(sorted).toEqual([['cp-1'], ['cp-2', 'cp-3'], ['cp-2']]);
+});

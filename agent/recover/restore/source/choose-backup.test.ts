@@ -1,0 +1,33 @@
+import { createHash } from 'node:crypto';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { Readable } from 'node:stream';
+import { expect, it, onTestFinished } from 'vitest';
+import { nodeLargeFiles } from '../../../../bin/adapters/files/large-files.ts';
+import { nodeFiles } from '../../../../bin/adapters/files/node-files.ts';
+import { databaseOf } from '../../../../simulator/etcd/etcd-snapshot.ts';
+import { EtcdCluster } from '../../../../simulator/etcd/sim-etcd.ts';
+import { seededRandom } from '../../../../simulator/seeded-random.ts';
+import { createSealIdentity, sealStream } from '../../../../talos/index.ts';
+import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
+import { backupNameOf } from '../../../etcd/backup/backup-name.ts';
+import { chooseBackup } from './choose-backup.ts';
+
+function snapshotAt(revision: number): Readable {
+  const database = databaseOf(new EtcdCluster('', seededRandom('backups')));
+  database[database.indexOf('00000000000000025f', 0, 'hex') + 7] = revision;
+  return Readable.from([database, createHash('sha256').update(database).digest()]);
+}
+
+it('looks behind any number of backups that a wrong clock has named after a time to come', async () => {
+  const folder = await mkdtemp(`${tmpdir()}/rackwright-choose-`);
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const [clock, identity] = [new VirtualClock(), await createSealIdentity()];
+  const keep = (at: Date, revision: number) =>
+    writeFile(`${folder}/${backupNameOf('lab', at)}`, sealStream(snapshotAt(revision), identity));
+  for (const day of [1, 2, 3, 4, 5]) await keep(new Date(`2099-01-0${day}`), day);
+  await keep(clock.now(), 90);
+  const ports = { clock, files: nodeFiles, largeFiles: nodeLargeFiles };
+  const chosen = await chooseBackup({ rack: 'lab', folder, members: 3 }, [identity], ports);
+  expect(chosen?.content.revision).toBe(90);
+});

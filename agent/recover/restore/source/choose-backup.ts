@@ -1,0 +1,32 @@
+import type { EtcdSnapshot } from '../../../../cluster/index.ts';
+import { Fault } from '../../../../core/fault.ts';
+import type { Clock } from '../../../../core/ports.ts';
+import { findBackups, isMisdated, type StoredBackup } from '../../../etcd/backup/list-backups.ts';
+import { type BackupPorts, readBackup } from '../../../etcd/backup/read-backup.ts';
+
+/** A backup that was read whole just now. */
+export interface WholeBackup extends StoredBackup {
+  readonly content: EtcdSnapshot;
+}
+
+/**
+ * The backup that knows most, `undefined` when none can be read. A member that was cut off may know less than the backup before its
+ * own, however often it gave one: so the newest are compared until there is one revision more than there are `members`.
+ */
+export async function chooseBackup(
+  { members, ...of }: Parameters<typeof findBackups>[0] & { readonly members: number },
+  identities: readonly string[],
+  ports: BackupPorts & { readonly clock: Pick<Clock, 'now'> },
+): Promise<WholeBackup | undefined> {
+  const whole: WholeBackup[] = [];
+  for (const backup of await findBackups(of, ports)) {
+    const content = await readBackup(backup.path, identities, ports).catch((thrown: unknown) => {
+      if (thrown instanceof Fault) return undefined;
+      throw thrown;
+    });
+    if (content !== undefined) whole.push({ ...backup, content });
+    const dated = whole.filter((one) => !isMisdated(one, ports.clock));
+    if (new Set(dated.map((one) => one.content.revision)).size > members) break;
+  }
+  return whole.toSorted((one, other) => other.content.revision - one.content.revision)[0];
+}

@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { disk, healthySpec, observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
+import { contractOf, digestConfig, renderMachineConfig } from '../../../talos/index.ts';
+import { fakeSecrets as secrets } from '../../../talos/testing/fake-secrets.ts';
+import { trueRandom as random } from '../../../talos/testing/true-random.ts';
+import { compareMachine } from './compare-machine.ts';
+import { closingOf } from './difference.ts';
+
+const [entry] = healthySpec.machines;
+const observation = observationOf(1, {
+  mode: 'configured',
+  systemDisk: 'nvme0n1',
+  addresses: [{ link: 'eno1', cidr: '10.0.0.11/24' }],
+});
+/** As it was installed. */
+const installDisk = disk('S1');
+const config = renderMachineConfig({ spec: healthySpec, machine: entry!, secrets, link: 'eno1', installDisk });
+const key = secrets.clusterSecret;
+const sent = { values: digestConfig(config, { minor: contractOf('v1.13.9'), key }), replaced: {} };
+const compare = (more: { spec?: object; entry?: object; observation?: object; config?: string; sent?: undefined }) =>
+  compareMachine(
+    { ...entry!, ...more.entry },
+    { observation: { ...observation, ...more.observation }, config: more.config ?? config },
+    { spec: { ...healthySpec, ...more.spec }, secrets, random, sent: 'sent' in more ? more.sent : sent },
+  ).differences;
+
+describe('compareMachine', () => {
+  it('finds nothing on a machine that runs what the rack file wants', () => {
+    expect(compare({})).toEqual([]);
+    expect(closingOf([])).toBe('nothing');
+  });
+
+  it.each([
+    { name: 'Talos', more: { spec: { talos: { version: 'v1.13.10' } } }, takes: 'upgrade' },
+    { name: 'kubelet', more: { spec: { kubernetes: { version: 'v1.35.1' } } }, takes: 'upgrade' },
+    {
+      name: 'disk',
+      more: { observation: { disks: [disk('S9'), disk('S1', { name: 'sdb' })] } },
+      takes: 'install',
+    },
+    {
+      name: 'address',
+      more: { observation: { addresses: [{ link: 'eno1', cidr: '10.0.0.77/24' }] } },
+      takes: 'install',
+    },
+    {
+      name: 'machine.time',
+      more: { spec: { patches: { all: [{ inline: { machine: { sysctls: { a: 'b' } } } }] } } },
+      takes: 'apply',
+    },
+  ])('says what another $name takes', ({ more, takes }) => {
+    expect(closingOf(compare(more))).toBe(takes);
+  });
+
+  it('tells a change of the rack file from one that somebody made on the machine', () => {
+    const theirs = config.replace('debug: false', 'debug: true');
+    expect(compare({ config: theirs })).toEqual([
+      { part: 'config', what: 'debug', runs: 'true', wanted: 'false', takes: 'apply', changedBy: 'somebody' },
+    ]);
+    // Nobody knows who it was when nothing is remembered.
+    expect(compare({ config: theirs, sent: undefined })[0]?.changedBy).toBe('unknown');
+  });
+});

@@ -1,0 +1,109 @@
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import type { Random } from '../../../core/ports.ts';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { chooseLinks } from '../../../rack/machines/choosing/choose-link.ts';
+import { renderDisk, resolveDisk } from '../../../rack/machines/choosing/resolve-disk.ts';
+import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
+import { isChangedElsewhere, type SentConfig } from '../../../rack/memory/sent-config.ts';
+import { contractOf, digestConfig, effectOf, type TalosSecrets, wantConfig } from '../../../talos/index.ts';
+import type { Difference } from './difference.ts';
+
+/** A machine as it runs. */
+export interface RunningMachine {
+  readonly observation: TalosObservation;
+  /** The config in use. */
+  readonly config: string;
+}
+
+export interface Comparison {
+  readonly differences: readonly Difference[];
+  /** The config that it should have, for whoever sends it. */
+  readonly config: string;
+}
+
+export interface Comparing {
+  readonly spec: RackSpec;
+  readonly secrets: TalosSecrets;
+  /** Absent when nobody remembers what it was told: then nobody can tell who changed what. */
+  readonly sent: SentConfig | undefined;
+  readonly random: Random;
+}
+
+/**
+ * Compares three ways: what a machine was told last, what it runs, and what the rack file wants. Faults of `chooseLinks` and
+ * `wantConfig`.
+ */
+export function compareMachine(
+  entry: MachineSpec,
+  { observation, config: running }: RunningMachine,
+  { spec, secrets, sent, random }: Comparing,
+): Comparison {
+  const request = { spec, machine: entry, secrets, ...chooseLinks(entry, observation) };
+  const { config, changes, kubernetes } = wantConfig(running, request, random);
+  const now = digestConfig(running, { minor: contractOf(spec.talos.version), key: secrets.clusterSecret });
+  return {
+    config,
+    differences: [
+      ...compareSystem(spec, observation),
+      ...compareDisk(entry, observation),
+      ...compareAddress(entry, observation),
+      ...kubernetes.map(({ component, runs, wanted }) => ({
+        part: 'kubernetes' as const,
+        what: component,
+        runs,
+        wanted,
+        takes: 'upgrade' as const,
+      })),
+      ...changes.map((change): Difference => {
+        const { document, path, before, after } = change;
+        return {
+          part: 'config',
+          what: document === 'main' ? path : `${document} ${path}`,
+          ...(before === undefined ? {} : { runs: before }),
+          ...(after === undefined ? {} : { wanted: after }),
+          ...effectOf(change),
+          changedBy: sent === undefined ? 'unknown' : isChangedElsewhere(change, now, sent) ? 'somebody' : 'rack-file',
+        };
+      }),
+    ],
+  };
+}
+
+function compareSystem(spec: RackSpec, observation: TalosObservation): readonly Difference[] {
+  const target = upgradeTarget(spec);
+  if (runsTarget(observation, target)) return [];
+  return [
+    {
+      part: 'talos',
+      what: 'Talos',
+      runs: systemName(systemOf(observation)),
+      wanted: systemName(target),
+      takes: 'upgrade',
+    },
+  ];
+}
+
+/** A selector that fits no disk, or several, says nothing against the one that Talos runs from. */
+function compareDisk({ disk }: MachineSpec, { disks, systemDisk }: TalosObservation): readonly Difference[] {
+  const [choice, runs] = [resolveDisk(disk, disks), disks.find(({ name }) => name === systemDisk)];
+  if (choice.kind !== 'one' || runs === undefined || choice.disk.name === runs.name) return [];
+  const because = 'Talos stays on the disk that it was installed on';
+  return [
+    {
+      part: 'machine',
+      what: 'disk',
+      runs: renderDisk(runs),
+      wanted: renderDisk(choice.disk),
+      takes: 'install',
+      because,
+    },
+  ];
+}
+
+/** The others know a member of etcd by its address. */
+function compareAddress({ role, address }: MachineSpec, observation: TalosObservation): readonly Difference[] {
+  const runs = observation.addresses.map(({ cidr }) => cidr.split('/')[0]);
+  if (role !== 'controlplane' || runs.includes(address)) return [];
+  const because = 'etcd knows a member by its address';
+  return [{ part: 'machine', what: 'address', runs: observation.address, wanted: address, takes: 'install', because }];
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { talosRefused } from '../../../talos/wire/talos-faults.ts';
+import type { Difference } from './difference.ts';
+import { askTalos } from './read-running.ts';
+
+const { signal } = new AbortController();
+const apply: Difference = { part: 'config', what: 'machine.files', takes: 'apply' };
+const talos = (says?: string, asked: unknown[] = []) => ({
+  async applyConfiguration({ mode, dryRun }: { mode: string; dryRun?: boolean }) {
+    asked.push({ mode, dryRun });
+    if (says !== undefined) throw talosRefused({ at: '10.0.0.11', call: 'ApplyConfiguration', reason: says });
+    return { mode: 'TRY' as const, details: '', warnings: [] };
+  },
+});
+
+it('asks Talos in the one way that ends nobody’s trial of a config', async () => {
+  const asked: unknown[] = [];
+  expect(await askTalos('', [apply], talos(undefined, asked), { signal })).toEqual([apply]);
+  expect(asked).toEqual([{ mode: 'TRY', dryRun: true }]);
+});
+
+it('believes Talos that it has to boot for a change', async () => {
+  const late = talos("this config change can't be applied in immediate mode");
+  expect(await askTalos('', [apply], late, { signal })).toMatchObject([{ takes: 'reboot' }]);
+});
+
+it('says so when Talos would refuse the config, unless an upgrade comes first', async () => {
+  const stranger = talos('not registered');
+  await expect(askTalos('', [apply], stranger, { signal })).rejects.toThrow('not registered');
+  const upgrade: Difference = { part: 'talos', what: 'Talos', takes: 'upgrade' };
+  expect(await askTalos('', [upgrade, apply], stranger, { signal })).toMatchObject([upgrade, { takes: 'upgrade' }]);
+});

@@ -1,0 +1,130 @@
+import type { PlannedMachine, PlanView } from '../../../core/plan/plan-view.ts';
+import { blocked, done, type Plan } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Millis } from '../../../core/values/millis.ts';
+import { noCluster } from '../../../rack/access/cluster-access.ts';
+import { ensureNoRotation } from '../../../rack/memory/sealed/ca-rotation.ts';
+import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
+import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
+import type { OpenRack, RackOptions } from '../../../rack/run/open-rack.ts';
+import { operate } from '../../../rack/run/operate.ts';
+import type { RackJob } from '../../../rack/run/run-on-rack.ts';
+import { outcomeOf } from '../../../rack/run/run-outcome.ts';
+import { viewGates } from '../../../rack/run/view-gates.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
+import type { UpgradePace } from '../rollout/upgrade-pace.ts';
+import { announceOutage } from '../talos/announce-outage.ts';
+import { upgradeOrder } from '../talos/upgrade-order.ts';
+import { etcdLeader } from '../talos/upgrade-site.ts';
+import { irrevocableIn } from './irrevocable.ts';
+import { refusalOf } from './judge-settings.ts';
+import { lookAtSettings, type SettingsLook, settingsIn } from './look-at-settings.ts';
+import { broughtTo, rememberSettings } from './remember-settings.ts';
+import { needsBoot, settingsOrder, settingsPlan } from './settings-plan.ts';
+import { type SettingsSite, settingsSite } from './settings-site.ts';
+import { settingsWays } from './settings-ways.ts';
+
+export interface SettingsOptions extends RackOptions, Allowances {
+  /** Names in the rack file; none: all machines. */
+  readonly only: readonly string[];
+  /** Why values may be replaced that somebody has changed on a machine. */
+  readonly overwriteBecause: string | undefined;
+  readonly pace: UpgradePace;
+  readonly approval: Approval;
+  readonly answerTimeout: Millis;
+}
+
+/** Brings the settings of the rack file to the machines that run, beside the versions of Talos and Kubernetes. */
+export const bringAllSettings = (options: SettingsOptions): RackJob =>
+  operate({
+    async steps(rack) {
+      const { spec } = options.rackFile;
+      if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
+      await ensureNoRotation(rack.secrets);
+      const ways = spec.machines.map((entry) => ({ entry, differences: [], isCordoned: true }));
+      return settingsPlan(ways, await settingsSite(rack, options));
+    },
+    async propose(rack) {
+      const { only, approval } = options;
+      const site = await settingsSite(rack, options);
+      const machines = machinesToChange(rack, only);
+      const asked = settingsOrder(upgradeOrder(machines, { leader: await etcdLeader(rack) }), options.pace.canary);
+      const looks = new Map<string, SettingsLook>();
+      const early = outcomeOf(await rack.execute(lookPlan(site, asked, { looks, timeout: options.answerTimeout })));
+      if (early !== undefined) return { early };
+      const ways = await settingsWays(rack, asked, looks);
+      const isWhole = only.length === 0 && rack.orders.standing().locked.size === 0;
+      const remember = rememberSettings(rack, broughtTo(machines, { isWhole }));
+      const steps = settingsPlan(ways, site);
+      const plan = [...steps, { ...remember, after: steps.slice(-1).map(({ id }) => id) }];
+      // Nobody is asked for what is so already; that it is so is remembered.
+      if (ways.length === 0 && !options.readOnly) await rack.execute([remember]);
+      const view = await viewSettings(rack, { asked, looks, plan: ways.length === 0 ? [] : plan });
+      return {
+        view: await viewGates(rack, plan, view),
+        ensureReady: async () => {
+          const booting = ways.filter(({ differences }) => needsBoot(differences)).map(({ entry }) => entry);
+          announceOutage(rack, booting, options);
+          for (const { entry, differences } of ways) {
+            const refusal = refusalOf(entry.name, differences, options);
+            if (refusal !== undefined) throw refusal;
+            const left = irrevocableIn(settingsIn(differences));
+            if (left.length > 0)
+              options.emit({
+                type: 'plan.doubted',
+                reason: `Talos does not take back by itself on ${entry.name}: ${left.join('; ')}.`,
+              });
+          }
+          return undefined;
+        },
+        ask: () => askApproval(view, [], approval),
+        assumed: 'flags' as const,
+        plan: () => plan,
+        done: `${ways.map(({ entry }) => entry.name).join(', ')} ${ways.length === 1 ? 'has' : 'have'} the settings of the rack file`,
+      };
+    },
+  });
+
+/** Every machine has said what it runs: then that is in `looks`. */
+const lookPlan = (
+  site: SettingsSite,
+  machines: readonly MachineSpec[],
+  { looks, timeout }: { readonly looks: Map<string, SettingsLook>; readonly timeout: Millis },
+): Plan =>
+  machines.map((entry) => ({
+    id: `answer/${entry.name}`,
+    title: `${entry.name} says what it runs`,
+    machine: entry.name,
+    after: [],
+    timeout,
+    async check(_past, signal) {
+      const look = await lookAtSettings(entry, site, signal);
+      if (typeof look === 'string') return blocked(look);
+      looks.set(entry.name, look);
+      return done;
+    },
+  }));
+
+async function viewSettings(
+  { options, watch }: OpenRack,
+  {
+    asked,
+    looks,
+    plan,
+  }: { readonly asked: readonly MachineSpec[]; readonly looks: ReadonlyMap<string, SettingsLook>; readonly plan: Plan },
+): Promise<PlanView> {
+  const spec = { ...options.rackFile.spec, machines: asked };
+  const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
+  const withChanges = (machine: PlannedMachine): PlannedMachine => ({
+    ...machine,
+    changes: settingsIn(looks.get(machine.name)?.differences ?? []).map(({ what, runs, wanted }) => ({
+      document: 'main',
+      path: what,
+      ...(runs === undefined ? {} : { before: runs }),
+      ...(wanted === undefined ? {} : { after: wanted }),
+    })),
+  });
+  return { ...view, machines: view.machines.map(withChanges), estimatedMinutes: estimatePlan(plan) };
+}

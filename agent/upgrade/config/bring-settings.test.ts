@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import { disk, healthySpec, observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
+import type { TalosClient } from '../../../talos/index.ts';
+import { renderMachineConfig } from '../../../talos/index.ts';
+import { fakeSecrets as secrets } from '../../../talos/testing/fake-secrets.ts';
+import { trueRandom as random } from '../../../talos/testing/true-random.ts';
+import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
+import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { bringSettings } from './bring-settings.ts';
+import type { SettingsSite } from './settings-site.ts';
+
+const [entry] = healthySpec.machines;
+const configOf = (spec = healthySpec) =>
+  renderMachineConfig({ spec, machine: entry!, secrets, link: 'eno1', installDisk: disk('S1') });
+const patched = { ...healthySpec, patches: { all: [{ inline: { machine: { sysctls: { a: 'b' } } } }] } };
+const unreachable = () => talosUnreachable({ at: '10.0.0.11:50000', call: 'Get', reason: 'no route to host' });
+const { signal } = new AbortController();
+
+/** A machine with these configs, and what it is sent. */
+function machineWith({ active = configOf(), kept = undefined as string | undefined, isLostBy = false, isLostTo = '' }) {
+  const sent: string[] = [];
+  let isLost = false;
+  const client = {
+    cosiGet: async ({ id }: { id: string }) => {
+      const spec = id === 'persistent' ? kept : active;
+      return spec === undefined ? undefined : { spec };
+    },
+    cosiList: async () => [],
+    readFile: async function* () {},
+    version: async () => ({}),
+    async applyConfiguration({ config, mode, dryRun }: { config: string; mode: string; dryRun?: boolean }) {
+      if (dryRun === true) return;
+      sent.push(mode);
+      active = config;
+      if (mode === 'NO_REBOOT') kept = config;
+      else isLost = isLostBy;
+      if (isLost) throw unreachable();
+    },
+  } as unknown as TalosClient;
+  const site = {
+    ...{ spec: patched, secrets, random, clock: new VirtualClock() },
+    memory: { sentConfig: () => undefined },
+    keepConfig: async () => void sent.push('remembered'),
+    find: async () =>
+      observationOf(1, { mode: 'configured', stage: 'running', addresses: [{ link: 'eno1', cidr: '10.0.0.11/24' }] }),
+    async reach({ via = [] }: { via?: readonly object[] }, use: (one: TalosClient) => Promise<unknown>) {
+      if (isLost || (isLostTo === 'peers' && via.length > 0)) throw unreachable();
+      return use(client);
+    },
+  } as unknown as SettingsSite;
+  return { sent, step: bringSettings(entry!, site, { after: [], gates: [] }) };
+}
+
+describe('bringSettings', () => {
+  it('tries a config before it is kept, and is done when the machine would boot with it', async () => {
+    const { sent, step } = machineWith({});
+    await applyStep(step);
+    expect(sent).toEqual(['remembered', 'TRY', 'NO_REBOOT']);
+    expect(await step.check({ uncertain: true, confirmed: false }, signal)).toEqual({ kind: 'done' });
+  });
+
+  it.each([
+    { who: 'nobody here', more: { isLostBy: true } },
+    { who: 'no other control plane', more: { isLostTo: 'peers' } },
+  ])('keeps no config with which $who reaches the machine', async ({ more }) => {
+    const { sent, step } = machineWith(more);
+    await expect(applyStep(step)).rejects.toMatchObject({ code: 'agent/settings-reverted' });
+    expect(sent).toEqual(['remembered', 'TRY']);
+  });
+
+  it('never tries again what an earlier run has left on trial, and does not call it done', async () => {
+    const { sent, step } = machineWith({ active: configOf(patched), kept: configOf() });
+    const past = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo', reason: 'tries its new settings' });
+    await applyStep(step, past);
+    expect(sent).toEqual(['NO_REBOOT']);
+  });
+});

@@ -1,0 +1,74 @@
+import type { Plan, Step } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { uncordonAfterUpgrade } from '../../disruption/cordon.ts';
+import { emptyMachine } from '../../disruption/cordon-and-drain.ts';
+import { apiSurvivesGates } from '../../disruption/gates/api-survives-gate.ts';
+import { goingDownGates } from '../../disruption/gates/going-down-gates.ts';
+import { neighboursGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
+import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
+import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import type { Difference } from '../../status/drift/difference.ts';
+import { soakFor, windowFor } from '../talos/upgrade-plan.ts';
+import { bringSettings } from './bring-settings.ts';
+import { editsGate } from './judge-settings.ts';
+import { settingsIn } from './look-at-settings.ts';
+import type { SettingsSite } from './settings-site.ts';
+import { workerSettingGate } from './worker-setting-gate.ts';
+
+/** One machine whose settings are brought, and how it goes. */
+export interface SettingsWay {
+  readonly entry: MachineSpec;
+  readonly differences: readonly Difference[];
+  /** An earlier run has emptied it, and not given it back. */
+  readonly isCordoned: boolean;
+}
+
+/**
+ * Settings to one machine after another, each healthy for half a minute before the next: the first one shows whether they are good. A
+ * machine that has to boot for them is emptied first, as for an upgrade.
+ */
+export function settingsPlan(ways: readonly SettingsWay[], site: SettingsSite): Plan {
+  if (ways.length === 0) return [];
+  const { step: claim } = site.claim;
+  const isGrave = ways.some(({ entry, differences }) => entry.role === 'controlplane' && needsBoot(differences));
+  const first = isGrave ? [claim, backUpFirst({ ...site.backup, after: [claim.id] })] : [claim];
+  return ways.reduce<readonly Step[]>((before, way, at) => {
+    const opened = [...before, ...windowFor(way.entry, site, idOfLast(before))];
+    const brought = [...opened, ...stepsOf(way, site, idOfLast(opened))];
+    return at === ways.length - 1 ? brought : [...brought, ...soakFor(way.entry, site, idOfLast(brought))];
+  }, first);
+}
+
+function stepsOf(
+  { entry, differences, isCordoned }: SettingsWay,
+  site: SettingsSite,
+  after: readonly string[],
+): readonly Step[] {
+  const { name } = entry;
+  const { kube } = site.cluster;
+  const settle = (last: Step) => settleUpgrade({ ...site, entry, after: [last.id] });
+  const neighbours = neighboursGate([name], kube);
+  const fitting = [editsGate(name, site), ...(entry.role === 'worker' ? [workerSettingGate(name, site)] : [])];
+  if (!needsBoot(differences) && !isCordoned) {
+    const bring = bringSettings(entry, site, { after, gates: [...fitting, neighbours, site.claim.gate] });
+    return [bring, settle(bring)];
+  }
+  const gates = [...fitting, ...goingDownGates(entry, site), ...apiSurvivesGates(entry, site)];
+  const emptied = needsBoot(differences) ? emptyMachine(entry, site, after) : [];
+  const bring = bringSettings(entry, site, { after: emptied.length === 0 ? after : idOfLast(emptied), gates });
+  const back = settle(bring);
+  const uncordon = uncordonAfterUpgrade(name, kube, [back.id]);
+  return [...emptied, bring, back, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
+}
+
+const idOfLast = (steps: readonly Step[]) => steps.slice(-1).map(({ id }) => id);
+
+export const needsBoot = (differences: readonly Difference[]): boolean =>
+  settingsIn(differences).some(({ takes }) => takes === 'reboot');
+
+/** Who goes first: the canary, else a worker, which is missed least; then the control planes with the leader of etcd last, then the others. */
+export function settingsOrder(upgradeOrder: readonly MachineSpec[], named?: string): readonly MachineSpec[] {
+  const canary = upgradeOrder.find(({ name }) => name === named) ?? upgradeOrder.find(({ role }) => role === 'worker');
+  return canary === undefined ? upgradeOrder : [canary, ...upgradeOrder.filter((entry) => entry !== canary)];
+}

@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { Journal } from '../../../core/journal/journal.ts';
+import { healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { failureMark } from '../../disruption/cordon.ts';
+import type { Difference } from '../../status/drift/difference.ts';
+import { settingsWays } from './settings-ways.ts';
+
+const differences: readonly Difference[] = [{ part: 'config', what: 'machine.sysctls.a', takes: 'apply' }];
+
+/** Who is brought, when cp-1 lacks a setting and cp-3 has got it last. */
+async function namesOf({ outcome, nodes = [] }: { outcome: string; nodes?: readonly object[] }) {
+  const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
+  await journal.append({ type: 'step.started', step: 'settings/cp-3' });
+  await journal.append({ type: 'step.confirmed', step: 'settings/cp-3' });
+  await journal.append({ type: 'run.ended', outcome });
+  const kube = (use: (client: object) => unknown) => use({ list: async () => nodes });
+  const rack = { journal, cluster: { kube }, options: { rackFile: { spec } } } as unknown as OpenRack;
+  const ways = await settingsWays(rack, spec.machines, new Map([['cp-1', { differences }]]));
+  return ways.map(({ entry }) => entry.name);
+}
+
+describe('settingsWays', () => {
+  it('looks first at the machine at which a run has ended, before another one gets what may have hurt it', async () => {
+    expect(await namesOf({ outcome: 'failed' })).toEqual(['cp-3', 'cp-1']);
+    expect(await namesOf({ outcome: 'done' })).toEqual(['cp-1']);
+  });
+
+  it('takes up a machine that was left cordoned, unless that is for its failed upgrade', async () => {
+    const node = (more: object) => ({
+      metadata: { name: 'cp-2', annotations: { 'rackwright.dev/cordoned-for': 'upgrade', ...more } },
+    });
+    expect(await namesOf({ outcome: 'done', nodes: [node({})] })).toEqual(['cp-2', 'cp-1']);
+    expect(await namesOf({ outcome: 'done', nodes: [node({ [failureMark]: 'it fell back' })] })).toEqual(['cp-1']);
+  });
+});

@@ -1,0 +1,25 @@
+import type { KubeClient } from '../../../cluster/index.ts';
+import { faultFrom } from '../../../core/fault.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
+
+/** Asks each API server at its own address; gives what those say that answer, by the name of their machine. */
+export async function askApiServers<T>(
+  controlPlanes: readonly MachineSpec[],
+  { kubeAt }: Pick<ClusterAccess, 'kubeAt'>,
+  ask: (client: KubeClient) => Promise<T>,
+): Promise<ReadonlyMap<string, T>> {
+  const answers = await Promise.all(
+    controlPlanes.map((entry) =>
+      kubeAt(entry, ask).then(
+        (answer) => [[entry.name, answer] as const],
+        (thrown: unknown) => {
+          const fault = faultFrom(thrown);
+          if (fault.kind !== 'environment') throw fault;
+          return [];
+        },
+      ),
+    ),
+  );
+  return new Map(answers.flat());
+}

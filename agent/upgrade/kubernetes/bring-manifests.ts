@@ -1,0 +1,44 @@
+import { type KubeObject, nameOf } from '../../../cluster/index.ts';
+import type { Gate } from '../../../core/plan/gate.ts';
+import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
+import { lookAtManifests, talosManager } from './look-at-manifests.ts';
+
+/** What Talos has made in Kubernetes, in the order of the upgrade: kube-proxy before kubelets, and the rest last. */
+const parts = {
+  'kube-proxy': { title: 'kube-proxy is of the new release', has: isProxy },
+  rest: {
+    title: 'What Talos has made in Kubernetes is as it would make it now',
+    has: (one: KubeObject) => !isProxy(one),
+  },
+} as const;
+
+/** Objects that nobody has taken over from Talos are as its control planes would make them now, and what they run has started. */
+export const bringManifests = (
+  part: keyof typeof parts,
+  controlPlane: MachineSpec,
+  cluster: Pick<ClusterAccess, 'talos' | 'kube'>,
+  gates: readonly Gate[],
+): Step =>
+  defineStep<readonly KubeObject[]>({
+    id: `manifests/${part}`,
+    title: parts[part].title,
+    after: [],
+    timeout: minutes(20),
+    gates,
+    async check(_past, signal) {
+      const { behind, unready } = await lookAtManifests(controlPlane, cluster, signal, parts[part].has);
+      if (behind.length > 0) return todo(`old: ${behind.map(nameOf).join(', ')}`, { found: behind });
+      return unready === undefined ? done : blocked(unready);
+    },
+    apply: (behind, signal) =>
+      cluster.kube(async (client) => {
+        for (const object of behind) await client.applyFor(talosManager, object, { isForced: true }, signal);
+      }),
+  });
+
+function isProxy({ metadata }: KubeObject): boolean {
+  return metadata.name === 'kube-proxy';
+}

@@ -1,0 +1,166 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeClient } from '../../../cluster/index.ts';
+import { pass } from '../../../core/plan/gate.ts';
+import { done } from '../../../core/plan/step.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { parseWindow } from '../../../core/values/time-window.ts';
+import { observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
+import { renderMachineConfig, type TalosClient } from '../../../talos/index.ts';
+import { exampleRequest, exampleSpec } from '../../../talos/testing/example-request.ts';
+import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { kubernetesPlan } from './kubernetes-plan.ts';
+import type { KubernetesSite } from './kubernetes-site.ts';
+
+const spec = exampleSpec();
+const [controlPlane, worker] = spec.machines;
+const installed = renderMachineConfig(exampleRequest('controlplane', spec));
+const images = Object.fromEntries(
+  ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'kubelet'].map((part) => [
+    part,
+    `lab/${part}:v1.35.0`,
+  ]),
+);
+const ways = [
+  { entry: controlPlane!, images },
+  { entry: worker!, images: { kubelet: images['kubelet']! } },
+];
+const never = { uncertain: false, confirmed: false };
+const { signal } = new AbortController();
+const ready = [{ type: 'Ready', status: 'True' }];
+
+/** One control plane and a worker; `says` is what their processes say that they run, whatever the config has. */
+function clusterOf(
+  says: { apiServer?: string; pod?: string; kubelet?: string; metrics?: string; isReady?: boolean },
+  wish = {},
+  asked = ways,
+) {
+  const { apiServer = 'v1.34.1', pod = 'lab/old:v1.34.1', kubelet = 'v1.34.1', metrics = '' } = says;
+  const sent: string[] = [];
+  let config = installed;
+  const talos = {
+    cosiGet: async () => ({ spec: config }),
+    applyConfiguration: async (request: { config: string; mode: string }) => {
+      sent.push(request.mode);
+      config = request.config;
+    },
+  } as unknown as TalosClient;
+  const node = {
+    metadata: { name: worker!.name },
+    status: { conditions: ready, nodeInfo: { kubeletVersion: kubelet } },
+  };
+  const kube = {
+    version: async () => apiServer,
+    readyz: async () => says.isReady ?? true,
+    metrics: async () => metrics,
+    versionsOf: async () => [],
+    list: async () => [node],
+    get: async (_: string, kind: string) =>
+      kind === 'Node' ? node : { spec: { containers: [{ image: pod }] }, status: { conditions: ready } },
+  } as unknown as KubeClient;
+  const site = {
+    ...{ spec, clock: new VirtualClock(), controlPlanes: [controlPlane], deprecatedBecause: undefined },
+    ...{ soak: 0, isOpen: () => false, ...wish },
+    cluster: {
+      talos: (_: unknown, use: (one: TalosClient) => unknown) => use(talos),
+      kube: (use: (one: KubeClient) => unknown) => use(kube),
+      kubeAt: (_: unknown, use: (one: KubeClient) => unknown) => use(kube),
+    },
+    claim: {
+      step: { id: 'claim-cluster', check: async () => done },
+      gate: { id: 'claim', title: '', check: async () => pass },
+    },
+    find: async () => observationOf(1, { mode: 'configured', stage: 'running' }),
+    askEtcd: async () => ({ members: [{}], problems: [] }),
+    keepConfig: async () => void sent.push('remembered'),
+  } as unknown as KubernetesSite;
+  const plan = kubernetesPlan(asked, site);
+  return { sent, plan, config: () => config, step: (id: string) => plan.find((step) => step.id === id)! };
+}
+
+describe('kubernetesPlan', () => {
+  it('fetches everywhere before it changes anything, and changes one thing after another', () => {
+    const { plan } = clusterOf({});
+    const [fetches, rest] = [plan.slice(1, 3), plan.slice(3)];
+    expect(fetches.map(({ id }) => id)).toEqual(['fetch/kubernetes/node-1', 'fetch/kubernetes/node-2']);
+    expect(rest[0]?.after).toEqual(fetches.map(({ id }) => id));
+    for (const [at, { after }] of rest.slice(1).entries()) expect(after).toEqual([rest[at]?.id]);
+    expect(rest.map(({ id }) => id).filter((id) => id.startsWith('kubelet'))).toEqual([
+      'kubelet/node-2',
+      'kubelet/node-1',
+    ]);
+  });
+
+  it('begins nothing outside of the window, and backs up etcd right before the first API server', async () => {
+    const clock = new VirtualClock();
+    const hour = (ahead: number) => `${String((clock.now().getHours() + ahead) % 24).padStart(2, '0')}:00`;
+    const { plan, step } = clusterOf({}, { clock, window: parseWindow(`${hour(3)}-${hour(5)}`) });
+    expect(plan.slice(3, 6).map(({ id }) => id)).toEqual([
+      'window/kube-apiserver/node-1',
+      'backup-etcd',
+      'kube-apiserver/node-1',
+    ]);
+    expect(step('kubelet/node-2').after).toEqual(['window/kubelet/node-2']);
+    expect(await step('window/kubelet/node-2').check(never, signal)).toMatchObject({ kind: 'blocked' });
+  });
+
+  it('takes the kubelet of the canary first, and lets it soak', () => {
+    const { step } = clusterOf({}, { canary: 'node-1', soak: minutes(5) });
+    expect(step('kubelet/node-2').after).toEqual(['soak/kubelet/node-1']);
+  });
+
+  it('restarts no API server while another is not ready, and gives that one its image first', async () => {
+    const second = { ...controlPlane!, name: 'node-3' };
+    const wish = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
+    const { plan, step } = clusterOf({ isReady: false }, wish, [...ways, { entry: second, images }]);
+    await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver of node-3 is not ready');
+    expect(plan.find(({ id }) => id.startsWith('kube-apiserver/'))?.machine).toBe('node-3');
+  });
+
+  it('changes one image in a config, and calls it done when the new process says so, not when the config is taken', async () => {
+    const { step, sent, config } = clusterOf({ pod: images['kube-apiserver']! });
+    const before = config();
+    await applyStep(step('kube-apiserver/node-1'));
+    expect(sent).toEqual(['remembered', 'NO_REBOOT']);
+    const changed = config()
+      .split('\n')
+      .filter((line) => !before.includes(line));
+    expect(changed.map((line) => line.trim())).toEqual(['image: lab/kube-apiserver:v1.35.0']);
+    expect(await step('kube-apiserver/node-1').check(never, signal)).toEqual({
+      kind: 'blocked',
+      reason: 'its API server still says v1.34.1',
+    });
+  });
+
+  it.each([
+    { part: 'kube-scheduler', says: { apiServer: 'v1.35.0' }, reason: /still runs from lab\/old/ },
+    { part: 'kubelet', says: { apiServer: 'v1.35.0' }, reason: /its kubelet still says v1.34.1/ },
+  ])('takes no old $part that is ready for the new one', async ({ part, says, reason }) => {
+    const { step } = clusterOf(says);
+    await applyStep(step(`${part}/node-1`));
+    expect(await step(`${part}/node-1`).check(never, signal)).toMatchObject({
+      kind: 'blocked',
+      reason: expect.stringMatching(reason) as string,
+    });
+  });
+
+  it('lets no kubelet be newer than an API server', async () => {
+    const { step, sent } = clusterOf({ apiServer: 'v1.34.1' });
+    await expect(applyStep(step('kubelet/node-2'))).rejects.toThrow('the API server of node-1 runs v1.34.1');
+    expect(sent).toEqual([]);
+  });
+
+  it('stops for an API that goes away and was used, unless there is a reason to go on', async () => {
+    const labels = 'group="batch",removed_release="1.35",resource="cronjobs",subresource="",version="v1beta1"';
+    const metrics = `apiserver_requested_deprecated_apis{${labels}} 1`;
+    const stopped = clusterOf({ metrics });
+    await expect(applyStep(stopped.step('kube-apiserver/node-1'))).rejects.toMatchObject({
+      code: 'agent/deprecated-apis',
+      message: expect.stringContaining('batch/v1beta1 cronjobs, gone in 1.35') as string,
+    });
+    expect(stopped.sent).toEqual([]);
+    const { step, sent } = clusterOf({ metrics }, { deprecatedBecause: 'a dashboard that nobody looks at' });
+    await applyStep(step('kube-apiserver/node-1'));
+    expect(sent).toContain('NO_REBOOT');
+  });
+});

@@ -1,0 +1,93 @@
+import type { Gate } from '../../../core/plan/gate.ts';
+import type { Plan, Step } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { PartImages } from '../../../talos/index.ts';
+import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
+import { neighboursGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
+import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { soakFor, windowFor } from '../talos/upgrade-plan.ts';
+import { bringManifests } from './bring-manifests.ts';
+import { deprecatedGate } from './deprecated-gate.ts';
+import { fetchImages } from './fetch-images.ts';
+import { controlPlaneParts, type KubernetesPart, partStepId, releaseOf } from './kubernetes-part.ts';
+import type { KubernetesSite } from './kubernetes-site.ts';
+import { othersGate } from './others-gate.ts';
+import { raisePart } from './raise-part.ts';
+import { skewGate } from './skew-gate.ts';
+
+/** A machine, and what of Kubernetes it is to run from which image: only what is behind. */
+export interface KubernetesWay {
+  readonly entry: MachineSpec;
+  readonly images: PartImages;
+}
+
+/**
+ * All machines have the images first. Then one part after another, and of each part one machine after another: API servers, what speaks to
+ * them, and kubelets, the one of a worker first. The first machine of each part has to stay healthy for half a minute, since it shows whether the release
+ * is good.
+ */
+export function kubernetesPlan(
+  ways: readonly KubernetesWay[],
+  site: KubernetesSite,
+  { isManifestOld = false }: { readonly isManifestOld?: boolean } = {},
+): Plan {
+  const [asked] = site.controlPlanes;
+  if (asked === undefined || (ways.length === 0 && !isManifestOld)) return [];
+  const { step: claim } = site.claim;
+  const fetches = ways.map(({ entry, images }) => ({ ...fetchImages(entry, images, site), after: [claim.id] }));
+  const controlPlanes = ways.filter(({ entry }) => entry.role === 'controlplane');
+  const isCanary = ({ entry }: KubernetesWay) => entry.name === site.canary;
+  const canary = ways.find(isCanary) ?? ways.find(({ entry }) => entry.role === 'worker');
+  const steps = [
+    ...controlPlaneParts.flatMap((part) => stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), site)),
+    bringManifests('kube-proxy', asked, site.cluster, [site.claim.gate]),
+    ...stepsOf('kubelet', withFirst(canary, ways), site),
+    bringManifests('rest', asked, site.cluster, [site.claim.gate]),
+  ];
+  const begin = fetches.length === 0 ? [claim] : fetches;
+  const before = (at: number) => (at === 0 ? begin : steps.slice(at - 1, at)).map(({ id }) => id);
+  return [claim, ...fetches, ...steps.map((step, at) => ({ ...step, after: before(at) }))];
+}
+
+const withFirst = (first: KubernetesWay | undefined, ways: readonly KubernetesWay[]) =>
+  first === undefined ? ways : [first, ...ways.filter((way) => way !== first)];
+
+/** One part on all machines that are to have another one. */
+function stepsOf(part: KubernetesPart, ways: readonly KubernetesWay[], site: KubernetesSite): readonly Step[] {
+  // All others wait for one that has not come up: it has to get its next image first.
+  const open = ways.find(({ entry }) => site.isOpen(partStepId(part, entry.name)));
+  const behind = withFirst(open, ways).flatMap(({ entry, images: { [part]: image } }) =>
+    image === undefined ? [] : [{ entry, image }],
+  );
+  return behind.flatMap(({ entry, image }, at) => {
+    const raise = raisePart({ entry, part, image }, site, gatesOf(part, entry, { site, to: releaseOf(image) }));
+    const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${raise.id}` });
+    const window = windowFor(entry, { ...site, isBegun: () => site.isOpen(raise.id) }, []).map(named('window'));
+    // Of kube-proxy nothing runs before its manifest is brought.
+    if (part === 'kube-proxy') return [...window, raise];
+    // A newer API server stores what an older one may not read.
+    const backup = at === 0 && part === 'kube-apiserver' ? [backUpFirst({ ...site.backup, after: [] })] : [];
+    const settle = at === 0 ? [settleUpgrade({ ...site, entry, after: [] })].map(named('settle')) : [];
+    const soak = at === behind.length - 1 ? [] : soakFor(entry, site, []).map(named('soak'));
+    return [...window, ...backup, raise, ...settle, ...soak];
+  });
+}
+
+function gatesOf(
+  part: KubernetesPart,
+  { name, role }: MachineSpec,
+  { site, to }: { readonly site: KubernetesSite; readonly to: string },
+): readonly Gate[] {
+  const { controlPlanes, cluster, claim, askEtcd: ask, clock } = site;
+  const others = controlPlanes.filter((one) => one.name !== name);
+  const isPod = part !== 'kubelet' && part !== 'kube-proxy';
+  return [
+    skewGate({ part, on: name, to }, controlPlanes, cluster),
+    ...(part === 'kube-apiserver' ? [deprecatedGate({ ...site, to }, controlPlanes, cluster)] : []),
+    ...(isPod ? [othersGate(part, others, cluster)] : []),
+    ...(role === 'controlplane' ? [etcdHealthGate({ what: `${part} ${to} of ${name}`, ask, clock })] : []),
+    neighboursGate([name], cluster.kube),
+    claim.gate,
+  ];
+}

@@ -1,0 +1,171 @@
+import type { PlannedMachine, PlanView } from '../../../core/plan/plan-view.ts';
+import { blocked, done, type Plan } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Millis } from '../../../core/values/millis.ts';
+import { noCluster } from '../../../rack/access/cluster-access.ts';
+import { askApproval } from '../../../rack/run/approve-plan.ts';
+import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
+import { installedMachines } from '../../../rack/run/installed-machines.ts';
+import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { operate } from '../../../rack/run/operate.ts';
+import type { RackJob } from '../../../rack/run/run-on-rack.ts';
+import { outcomeOf } from '../../../rack/run/run-outcome.ts';
+import { viewGates } from '../../../rack/run/view-gates.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import type { PartImages } from '../../../talos/index.ts';
+import type { SettingsOptions } from '../config/bring-all-settings.ts';
+import { rememberSettings } from '../config/remember-settings.ts';
+import { type SettingsSite, settingsSite } from '../config/settings-site.ts';
+import { upgradeOrder } from '../talos/upgrade-order.ts';
+import { etcdLeader } from '../talos/upgrade-site.ts';
+import { isAssumed, type UpgradePart } from '../upgrade-parts.ts';
+import { type DeprecatedWish, deprecatedFault, usesOfRemoved } from './deprecated-gate.ts';
+import { ensureSupported } from './ensure-supported.ts';
+import { releaseOf } from './kubernetes-part.ts';
+import { kubernetesPlan } from './kubernetes-plan.ts';
+import type { KubernetesSite } from './kubernetes-site.ts';
+import { type KubernetesLook, lookAtKubernetes } from './look-at-kubernetes.ts';
+import { lookAtManifests, type ManifestLook } from './look-at-manifests.ts';
+import { readVersions } from './skew-gate.ts';
+import { ensureKubernetesPath, ensureSkew, type RunningVersions } from './version-skew.ts';
+
+export interface KubernetesOptions extends SettingsOptions, Pick<DeprecatedWish, 'deprecatedBecause'> {
+  /** What the same run brings first: a dry run takes that for done. */
+  readonly before?: readonly UpgradePart[];
+}
+
+/** Kubernetes to the release that the rack file names: its control planes one after another, then its nodes. */
+export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
+  operate({
+    async steps(rack) {
+      const { spec } = options.rackFile;
+      if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
+      // None of them is one that may not be repeated.
+      return [];
+    },
+    async propose(rack) {
+      const { only, approval, answerTimeout: timeout, rackFile } = options;
+      const { version } = rackFile.spec.kubernetes;
+      const isWhole = only.length === 0;
+      const isOpen = (step: string) => rack.journal.pastOf(step).uncertain;
+      const site = { ...(await settingsSite(rack, options)), isOpen };
+      const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
+      const asked = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
+      const seen: Seen = { looks: new Map(), versions: undefined, manifests: undefined };
+      const early = outcomeOf(await rack.execute(lookPlan(site, { asked, controlPlanes, seen, timeout })));
+      if (early !== undefined) return { early };
+      const ways = asked
+        .map((entry) => ({ entry, images: partsAsked(seen.looks.get(entry.name)?.wanted ?? {}, { isWhole }) }))
+        .filter(({ images }) => Object.keys(images).length > 0);
+      const remember = rememberSettings(rack, (path) => path.startsWith('kubernetes.'));
+      // Nobody is asked for what is so already; that it is so is remembered.
+      const isAll = isWhole && rack.orders.standing().locked.size === 0;
+      if (ways.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
+      const { behind = [], left = [] } = seen.manifests ?? {};
+      const isManifestOld = behind.length > 0 && isWhole;
+      const steps = kubernetesPlan(ways, { ...site, ...options, ...options.pace, controlPlanes }, { isManifestOld });
+      const last = steps.slice(-1).map(({ id }) => id);
+      const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
+      const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
+      return {
+        view: await viewGates(rack, plan, view),
+        ensureReady: async () => {
+          const { versions = { apiServers: [], kubelets: [] } } = seen;
+          if (left.length > 0)
+            options.emit({ type: 'plan.doubted', reason: `Left to whom they belong now: ${left.join(', ')}.` });
+          ensureKubernetesPath(versions.apiServers, version);
+          for (const { name } of isWhole ? controlPlanes.slice(0, 1) : asked)
+            ensureSkew({ part: isWhole ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
+          for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
+            ensureSupported(name, observation.version, version);
+          const uses = await usesOfRemoved(version, controlPlanes, site.cluster, options.stop);
+          if (uses.length > 0 && options.deprecatedBecause === undefined) throw deprecatedFault(version, uses);
+          return undefined;
+        },
+        ask: () => askApproval(view, [], approval),
+        assumed: 'flags' as const,
+        plan: () => plan,
+        done: `Kubernetes ${version} runs on ${ways.map(({ entry }) => entry.name).join(', ') || 'all machines'}`,
+      };
+    },
+  });
+
+/** The control plane goes as a whole: of single machines only kubelets are brought. */
+const partsAsked = (images: PartImages, { isWhole }: { readonly isWhole: boolean }): PartImages =>
+  isWhole ? images : Object.fromEntries(Object.entries(images).filter(([part]) => part === 'kubelet'));
+
+interface Seen {
+  manifests: ManifestLook | undefined;
+  readonly looks: Map<string, KubernetesLook>;
+  versions: RunningVersions | undefined;
+}
+
+/** Every machine, and Kubernetes, have said what runs: then that is in `seen`. */
+const lookPlan = (
+  site: SettingsSite & Pick<KubernetesSite, 'isOpen'>,
+  {
+    asked,
+    controlPlanes,
+    seen,
+    timeout,
+  }: {
+    readonly asked: readonly MachineSpec[];
+    readonly controlPlanes: readonly MachineSpec[];
+    readonly seen: Seen;
+    readonly timeout: Millis;
+  },
+): Plan => [
+  {
+    id: 'answer/kubernetes',
+    title: 'Kubernetes says what runs',
+    after: [],
+    timeout,
+    async check(_past, signal) {
+      seen.versions = await readVersions(controlPlanes, site.cluster, signal);
+      const [first] = controlPlanes;
+      if (first !== undefined) seen.manifests = await lookAtManifests(first, site.cluster, signal);
+      return done;
+    },
+  },
+  ...asked.map((entry) => ({
+    id: `answer/${entry.name}`,
+    title: `${entry.name} says what it runs`,
+    machine: entry.name,
+    after: ['answer/kubernetes'],
+    timeout,
+    async check(_past: unknown, signal: AbortSignal) {
+      const look = await lookAtKubernetes(entry, site, signal);
+      if (typeof look === 'string') return blocked(look);
+      seen.looks.set(entry.name, look);
+      return done;
+    },
+  })),
+];
+
+async function viewKubernetes(
+  { options, watch }: OpenRack,
+  {
+    asked,
+    looks,
+    plan,
+  }: {
+    readonly asked: readonly MachineSpec[];
+    readonly looks: ReadonlyMap<string, KubernetesLook>;
+    readonly plan: Plan;
+  },
+): Promise<PlanView> {
+  const spec = { ...options.rackFile.spec, machines: asked };
+  const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
+  const withChanges = (machine: PlannedMachine): PlannedMachine => {
+    const { has = {}, wanted = {} } = looks.get(machine.name) ?? {};
+    const changes = Object.entries(wanted).map(([part, image]) => ({
+      document: 'kubernetes',
+      path: part,
+      ...(has[part] === undefined ? {} : { before: releaseOf(has[part]) }),
+      after: releaseOf(image),
+    }));
+    return { ...machine, changes };
+  };
+  return { ...view, machines: view.machines.map(withChanges), estimatedMinutes: estimatePlan(plan) };
+}

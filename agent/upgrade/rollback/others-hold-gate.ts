@@ -1,0 +1,31 @@
+import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
+import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
+import { onlyControlPlane, reasonNotToStop } from '../../disruption/gates/etcd-majority-gate.ts';
+
+/**
+ * The other control planes have a majority of etcd by themselves. Unlike before an upgrade the member of this machine may be ill: that
+ * may be why it goes back. `askOthers` is absent when there are none.
+ */
+export const othersHoldGate = ({
+  name,
+  askOthers,
+  outageBecause,
+}: Pick<Allowances, 'outageBecause'> & {
+  readonly name: string;
+  readonly askOthers: ((signal: AbortSignal) => Promise<EtcdCluster>) | undefined;
+}): Gate => ({
+  id: 'etcd-majority',
+  title: 'The other control planes have a majority of etcd',
+  isFinal: true,
+  async check(_found, signal) {
+    if (askOthers === undefined) {
+      if (outageBecause === undefined) return stop(onlyControlPlane({ name }));
+      const says = `${name} is the only control plane`;
+      return { kind: 'pass', overridden: [{ check: 'etcd-majority', says, reason: outageBecause }] };
+    }
+    const cluster = await askOthers(signal);
+    const refusal = reasonNotToStop(cluster.members.length === 0 ? cluster : { ...cluster, problems: [] }, name);
+    return refusal === undefined ? pass : wait(refusal.reason);
+  },
+});

@@ -1,0 +1,55 @@
+import type { Gate } from '../../../core/plan/gate.ts';
+import { blocked, done, type Plan, todo } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { bootFromMenu } from '../../../rack/power/boot-from-menu.ts';
+import { switchOff } from '../../../rack/power/switch-off.ts';
+import type { Approval } from '../../../rack/run/approve-plan.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { Proposal } from '../../../rack/run/operate.ts';
+import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import { systemBefore } from '../talos/steps/upgrade-past.ts';
+import { notFromOutside, silentGate } from './silent-gate.ts';
+
+/**
+ * For a machine that has not come back from its upgrade: off, on, and its old system from the boot menu. `undefined` when it answers.
+ * `gates`: what else has to hold when its power is cut. Fault `agent/no-boot-menu`.
+ */
+export async function proposeOldBoot(
+  rack: OpenRack,
+  entry: MachineSpec,
+  { approval, gates }: { readonly approval: Approval; readonly gates: readonly Gate[] },
+): Promise<Proposal<'flags' | 'prompt'> | undefined> {
+  const { name } = entry;
+  const { spec } = rack.options.rackFile;
+  const { clock } = rack.ports;
+  const find = machineFinder({ spec, ...rack.watch });
+  const answers = (signal: AbortSignal) => find(entry, signal).then(Boolean, () => false);
+  if (await answers(rack.options.stop)) return undefined;
+  const wanted = systemBefore(rack.journal, name);
+  if (wanted === undefined)
+    throw notFromOutside({ name, why: 'this computer knows of no upgrade that it has not come back from' });
+  const power = await rack.power(entry);
+  const { followConsole } = power ?? {};
+  if (power === undefined || followConsole === undefined)
+    throw notFromOutside({ name, why: 'the rack file names no management controller that shows its serial console' });
+  const silent = silentGate(name, { kube: rack.cluster.kube, answers });
+  const off = switchOff({ name, power, how: 'hard', after: [], clock, gates: [...gates, silent] });
+  const plan: Plan = [
+    off,
+    {
+      id: `boot-menu/${name}`,
+      title: `${name} is switched on, and Talos ${wanted.version} is picked in its boot menu`,
+      machine: name,
+      after: [off.id],
+      timeout: minutes(30),
+      async check(_past, signal) {
+        if (await answers(signal)) return done;
+        return (await power.status(signal)) === 'off' ? todo('is off') : blocked('boots');
+      },
+      apply: (_found, signal) => bootFromMenu({ name, power: { ...power, followConsole }, wanted, clock }, signal),
+    },
+  ];
+  return proposeSteps(rack, plan, { machines: [entry], approval, done: `${name} answers` });
+}

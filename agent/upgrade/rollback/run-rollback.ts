@@ -1,0 +1,161 @@
+import { nodeReadiness } from '../../../cluster/index.ts';
+import type { ExitCode } from '../../../core/fault.ts';
+import type { Gate } from '../../../core/plan/gate.ts';
+import { done, type Plan, type Step } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { noCluster } from '../../../rack/access/cluster-access.ts';
+import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
+import { rollbackStepId, upgradeStepId } from '../../../rack/memory/machine-past.ts';
+import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
+import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import { readBootEntries } from '../../../talos/index.ts';
+import { cordonForUpgrade, uncordonAfterUpgrade } from '../../disruption/cordon.ts';
+import { drainNode } from '../../disruption/drain/drain-node.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
+import { drbdGate } from '../../disruption/gates/drbd-gate.ts';
+import { neighboursGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
+import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
+import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
+import { giveBackCordons } from '../give-back-cordons.ts';
+import { lookAtSystems } from '../talos/look-at-systems.ts';
+import { upgradeSite } from '../talos/upgrade-site.ts';
+import { othersHoldGate } from './others-hold-gate.ts';
+import { proposeOldBoot } from './propose-old-boot.ts';
+import { rollBackSystem } from './roll-back-system.ts';
+
+export interface RollbackOptions extends RackOptions, Allowances {
+  /** Its name in the rack file. */
+  readonly machine: string;
+  /** It does not answer: its old system is picked in its boot menu first. */
+  readonly isByMenu: boolean;
+  readonly approval: Approval;
+  readonly answerTimeout: Millis;
+}
+
+/** One machine back to the system that it had before its upgrade, and healthy there. Never throws. */
+export const runRollback = (given: RollbackOptions, ports: RackPorts): Promise<ExitCode> =>
+  runOnRack(given, ports, (options) => giveBackCordons(rollback(options)));
+
+const rollback = (options: RollbackOptions): RackJob => {
+  const entry = ensureMachine(options.rackFile.spec, options.machine);
+  const { name } = entry;
+  return {
+    async steps(rack) {
+      if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
+      return rollbackPlan(rack, entry, { ...options, isBack: false, isKubeThere: true });
+    },
+    async work(rack) {
+      const first = options.isByMenu
+        ? await proposeOldBoot(rack, entry, { ...options, gates: etcdGates(rack, entry, options) })
+        : undefined;
+      const booted = first && (await runProposal(rack, first));
+      if (booted !== undefined && booted.kind !== 'done') return booted;
+      const looked = { only: [name], answerTimeout: options.answerTimeout };
+      const seen = await lookAtSystems(rack, looked);
+      if ('early' in seen) return seen.early;
+      const isBack = await bootsOldSystem(rack, entry);
+      const plan = rollbackPlan(rack, entry, { ...options, isBack, isKubeThere: await isKubernetesThere(rack) });
+      const spec = { ...options.rackFile.spec, machines: [entry] };
+      const viewed = { spec, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() };
+      const view = { ...(await viewPlan(viewed, plan)), estimatedMinutes: estimatePlan(plan) };
+      const outcome = await runProposal(rack, {
+        view,
+        async ask() {
+          const past = rack.journal.pastOf(rollbackStepId(name));
+          if (past.uncertain) return;
+          const by = await askApproval(view, [], options.approval);
+          if (past.confirmed) await rack.memory.allowRollback(name, `rolled back again, approved by ${by}`);
+        },
+        assumed: undefined,
+        plan: () => plan,
+        done: name,
+      });
+      if (outcome.kind !== 'done') return outcome;
+      const now = await lookAtSystems(rack, looked);
+      return 'early' in now ? now.early : { kind: 'done', what: await describeNow(rack, now) };
+    },
+  };
+};
+
+function etcdGates({ cluster, options }: OpenRack, { name, role }: MachineSpec, allowed: Allowances): readonly Gate[] {
+  const others = options.rackFile.spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
+  const askOthers = others.length === 0 ? undefined : (signal: AbortSignal) => cluster.etcdCluster(others, signal);
+  return role === 'controlplane' ? [othersHoldGate({ ...allowed, name, askOthers })] : [];
+}
+
+function rollbackPlan(
+  rack: OpenRack,
+  entry: MachineSpec,
+  options: Allowances & { readonly isKubeThere: boolean; readonly isBack: boolean },
+): Plan {
+  const { name } = entry;
+  const pace = { canary: undefined, workers: { count: 1 }, soak: minutes(0), window: undefined };
+  const site = upgradeSite(rack, { ...options, pace });
+  const { cluster, claim } = site;
+  const { kube, talos } = cluster;
+  const open = (after: readonly string[]) => {
+    const settle = settleUpgrade({ ...site, entry, after });
+    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true });
+    return [settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
+  };
+  if (options.isBack) return open([]);
+  const before: Step[] = [];
+  if (options.isKubeThere) {
+    const cordon = cordonForUpgrade(name, kube, [claim.step.id]);
+    before.push(claim.step, cordon, drainIfAlive(drainNode(name, kube, [cordon.id]), name, site));
+  }
+  const inKubernetes = options.isKubeThere
+    ? [drbdGate({ ...site, name, kube }), neighboursGate([name], kube), claim.gate]
+    : [];
+  const back = rollBackSystem({
+    ...{ entry, talos, find: site.find },
+    after: before.slice(-1).map(({ id }) => id),
+    gates: [...inKubernetes, ...etcdGates(rack, entry, options)],
+  });
+  return [...before, back, ...open([back.id])];
+}
+
+/** Talos, or a rollback that was broken off later, may have made the old system the default: a rollback would lead forth to the broken one then. */
+async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: MachineSpec): Promise<boolean> {
+  const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
+  const isUnderWay = journal.pastOf(rollbackStepId(entry.name)).uncertain;
+  const before = journal.pastOf(upgradeStepId(entry.name)).memory?.['entry'];
+  return !isUnderWay && next !== undefined && next.toLowerCase() === before?.toLowerCase();
+}
+
+/** Pods on a node that does not answer Kubernetes never end there: nobody waits for them. */
+const drainIfAlive = (
+  drain: Step,
+  name: string,
+  { cluster }: Pick<ReturnType<typeof upgradeSite>, 'cluster'>,
+): Step => ({
+  ...drain,
+  check: async (past, signal) => {
+    const node = await cluster.kube((client) => client.get('v1', 'Node', name, undefined, signal));
+    return node === undefined || nodeReadiness(node).kind !== 'ready' ? done : drain.check(past, signal);
+  },
+});
+
+/** What the machine runs now, and what it takes next: as it says itself. */
+async function describeNow(
+  { cluster, options }: OpenRack,
+  seen: Exclude<Awaited<ReturnType<typeof lookAtSystems>>, { early: unknown }>,
+): Promise<string> {
+  const [machine] = seen;
+  if (machine === undefined) return 'nothing';
+  const { entry, observation } = machine;
+  const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
+  const target = upgradeTarget(options.rackFile.spec);
+  const wish = runsTarget(observation, target)
+    ? ''
+    : `. The rack file still wants ${systemName(target)}: put talos.version back, or the next upgrade brings it again`;
+  const boots = next === undefined ? '' : `, and its next boot takes ${next}`;
+  return `${entry.name} runs Talos ${systemName(systemOf(observation))}${boots}${wish}`;
+}

@@ -1,0 +1,55 @@
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import { blocked, done, type Plan } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { Millis } from '../../../core/values/millis.ts';
+import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { fewAtOnce } from '../../../rack/machines/few-at-once.ts';
+import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { upgradeOrder } from './upgrade-order.ts';
+import { etcdLeader } from './upgrade-site.ts';
+
+/** A machine of the cluster, and what it runs. */
+export interface SeenMachine {
+  readonly entry: MachineSpec;
+  readonly observation: TalosObservation;
+}
+
+/** What the machines run that are asked for, in the order in which they are upgraded; or how the run ended while one was silent. */
+export async function lookAtSystems(
+  rack: OpenRack,
+  { only, answerTimeout: timeout }: { readonly only: readonly string[]; readonly answerTimeout: Millis },
+): Promise<readonly SeenMachine[] | { readonly early: RunOutcome }> {
+  const seen = new Map<string, TalosObservation>();
+  const machines = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
+  const early = outcomeOf(await rack.execute(answerPlan(rack, seen, { machines, timeout })));
+  if (early !== undefined) return { early };
+  return machines.flatMap((entry) => {
+    const observation = seen.get(entry.name);
+    return observation === undefined ? [] : [{ entry, observation }];
+  });
+}
+
+/** Every machine has said what it runs: then that is in `seen`. */
+function answerPlan(
+  { watch, options }: OpenRack,
+  seen: Map<string, TalosObservation>,
+  { machines, timeout }: { readonly machines: readonly MachineSpec[]; readonly timeout: Millis },
+): Plan {
+  const find = machineFinder({ spec: options.rackFile.spec, ...watch });
+  const inTurn = fewAtOnce();
+  return machines.map((entry) => ({
+    id: `answer/${entry.name}`,
+    title: `${entry.name} says what it runs`,
+    machine: entry.name,
+    after: [],
+    timeout,
+    async check(_past, signal) {
+      const observation = await inTurn(() => find(entry, signal));
+      if (observation.mode === 'maintenance') return blocked('is in maintenance mode, and no machine of the cluster');
+      seen.set(entry.name, observation);
+      return done;
+    },
+  }));
+}

@@ -1,0 +1,89 @@
+import { type Gate, pass } from '../../../core/plan/gate.ts';
+import { done, type Step } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { mendSettings } from '../../../installer/steps/mend-settings.ts';
+import { runsTarget } from '../../../rack/machines/upgrade-target.ts';
+import { readBootEntries } from '../../../talos/index.ts';
+import { markBegun } from '../../disruption/begun-mark.ts';
+import { cordonStepId, uncordonAfterUpgrade } from '../../disruption/cordon.ts';
+import { emptyMachine } from '../../disruption/cordon-and-drain.ts';
+import { apiSurvivesGates } from '../../disruption/gates/api-survives-gate.ts';
+import { bootEntryGate } from '../../disruption/gates/boot-entry-gate.ts';
+import { goingDownGates } from '../../disruption/gates/going-down-gates.ts';
+import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
+import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import { failedUpgradeGate } from './steps/failed-upgrade-gate.ts';
+import { machineWellGate } from './steps/machine-well-gate.ts';
+import { replaceSystem } from './steps/replace-system.ts';
+import { findOnNewSystem } from './steps/watch-return.ts';
+import type { UpgradeSite } from './upgrade-site.ts';
+
+/** The steps of one machine, each after the one before it. `beside`: those that go down with it. */
+export function wayOf(
+  entry: MachineSpec,
+  site: UpgradeSite,
+  { after, beside }: { readonly after: readonly string[]; readonly beside: readonly string[] },
+): readonly Step[] {
+  const { name } = entry;
+  const { target, cluster, find } = site;
+  const { kube, talos } = cluster;
+  const gates = [
+    ...goingDownGates(entry, site, beside),
+    ...apiSurvivesGates(entry, site),
+    failedUpgradeGate(name, { ...site, kube }),
+  ];
+  const lastGates = gates.filter(({ id }) => id === 'drbd' || id === 'etcd-majority');
+  // A machine that runs the new system already is not emptied once more by a run that goes on.
+  const unlessThere = (step: Step): Step => ({
+    ...step,
+    check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
+  });
+  const emptied = emptyMachine(entry, site, after, beside)
+    .map((step) => (step.id === cordonStepId(name) ? behind(machineWellGate(entry, site), step) : step))
+    .map(unlessThere);
+  const empty = emptied.slice(-1).map(({ id }) => id);
+  const replace = replaceSystem({
+    ...{ ...site, entry, talos, gates, lastGates, after: empty },
+    markBegun: (observation, signal) => kube((client) => markBegun(client, name, observation, signal)),
+  });
+  const onNewSystem = { ...site, find: findOnNewSystem({ ...site, entry }, site.isBegun) };
+  const mend = mendFor(entry, onNewSystem, [replace.id]);
+  const settle = settleUpgrade({ ...onNewSystem, entry, after: [mend.id] });
+  const uncordon = behind(nextBootGate(entry, site), uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true }));
+  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
+}
+
+const behind = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
+
+/** A newer Talos may want of a config what the one before did not know: a probe, where there is no gateway. */
+function mendFor(entry: MachineSpec, site: UpgradeSite, after: readonly string[]): Step {
+  const mend = mendSettings({ ...site, after, talos: site.cluster.talos, spec: { ...site.spec, machines: [entry] } });
+  return {
+    ...mend,
+    id: `mend/${entry.name}`,
+    title: `The settings of ${entry.name} fit its new Talos`,
+    machine: entry.name,
+    // Longer than a machine may stay away: that is to be told as such.
+    timeout: minutes(30),
+    async check(past, signal) {
+      await site.find(entry, signal);
+      return mend.check(past, signal);
+    },
+  };
+}
+
+/** Who puts `talos.version` back behind a failed upgrade has a machine that runs it, and whose next boot may take the broken system. */
+function nextBootGate(entry: MachineSpec, { cluster, find, target }: UpgradeSite): Gate {
+  const gate = bootEntryGate(entry.name);
+  return {
+    ...gate,
+    holdsLater: true,
+    async check(_found, signal) {
+      // A dry run asks before the boot, when what waits may be ours.
+      if (!runsTarget(await find(entry, signal), target)) return pass;
+      const entries = await cluster.talos(entry, (client) => readBootEntries(client, { signal }));
+      return gate.check({ entries, isWritten: false }, signal);
+    },
+  };
+}

@@ -1,0 +1,140 @@
+import type { PlannedMachine, PlanView } from '../../../core/plan/plan-view.ts';
+import type { Plan } from '../../../core/plan/step.ts';
+import {
+  runsTarget,
+  systemName,
+  systemOf,
+  type UpgradeTarget,
+  upgradeTarget,
+} from '../../../rack/machines/upgrade-target.ts';
+import { settingsAfter } from '../../../rack/memory/check-settings.ts';
+import { brokenOffAt } from '../../../rack/memory/last-started.ts';
+import { learnedMinutes } from '../../../rack/memory/learned-minutes.ts';
+import { upgradeStepId } from '../../../rack/memory/machine-past.ts';
+import { askApproval } from '../../../rack/run/approve-plan.ts';
+import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
+import { installedMachines } from '../../../rack/run/installed-machines.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { Proposal } from '../../../rack/run/operate.ts';
+import { viewGates } from '../../../rack/run/view-gates.ts';
+import { viewPlan } from '../../../rack/run/view-plan.ts';
+import { announceMoves } from '../../disruption/drain/announce-moves.ts';
+import { askCordoned } from '../../disruption/list-cordoned.ts';
+import { unseenReturns } from '../../disruption/volumes/volumes-after-return.ts';
+import { wavesOf } from '../rollout/upgrade-pace.ts';
+import type { UpgradeOptions } from '../upgrade-options.ts';
+import { announceOutage } from './announce-outage.ts';
+import type { SeenMachine } from './look-at-systems.ts';
+import { ensureReleaseReady } from './release/ensure-release-ready.ts';
+import { ensureOneStep, isBehind } from './release/upgrade-path.ts';
+import { hasGoneBack } from './steps/upgrade-past.ts';
+import { upgradePlan } from './upgrade-plan.ts';
+import { upgradeSite } from './upgrade-site.ts';
+
+/** Machines to the Talos of the rack file: what that takes, and what has to be so before. */
+export async function proposeSystems(
+  rack: OpenRack,
+  options: UpgradeOptions,
+  seen: readonly SeenMachine[],
+): Promise<Proposal<undefined>> {
+  const { only, through } = options;
+  const { spec } = options.rackFile;
+  const target = upgradeTarget(spec);
+  const behind = seen.filter(({ observation }) =>
+    // On a way over several releases nobody goes back to one of them.
+    through === undefined ? !runsTarget(observation, target) : isBehind(observation, target),
+  );
+  for (const { entry, observation } of behind) ensureOneStep(entry.name, observation.version, target.version);
+  // One that has the new system already may still be cordoned by a run that was ended there.
+  const cordoned = (await askCordoned(rack)).map(({ metadata }) => metadata.name);
+  const isSoakOpen = options.pace.soak > 0 && behind.length > 0;
+  const unseen = [
+    ...unseenReturns(spec, rack.journal),
+    isSoakOpen ? brokenOffAt(rack.journal, upgradeStepId) : undefined,
+  ];
+  const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
+    cordoned.includes(name) || (unseen.includes(name) && runsTarget(observation, target));
+  const going = seen.filter((one) => behind.includes(one) || isOpen(one));
+  const machines = going.map(({ entry }) => entry);
+  // Somebody has brought all of them there by other means: from now on that is what the cluster is.
+  if (machines.length === 0 && only.length === 0 && !options.readOnly) await keepSettings(rack, 'the machines');
+  const mayHaveDrbd = ({ observation: { image } }: SeenMachine) => image?.extensions.includes('drbd') ?? true;
+  const waves = wavesOf(machines, {
+    ...options.pace,
+    allWorkers: installedMachines(rack, []).filter(({ role }) => role === 'worker').length,
+    begun: going
+      .filter((one) => isOpen(one) || rack.memory.upgradeOf(one.entry.name).isUncertain)
+      .map(({ entry }) => entry.name),
+    isAlone: (name) => going.some((one) => one.entry.name === name && mayHaveDrbd(one)),
+  });
+  const plan = upgradePlan(waves, upgradeSite(rack, options));
+  const view = await viewGates(rack, plan, await viewUpgrade(rack, { plan, seen, target }));
+  const booting = behind.map(({ entry }) => entry);
+  return {
+    view,
+    async ensureReady() {
+      await ensureReleaseReady(rack, behind, target.version);
+      await announceMoves(rack, booting);
+      announceOutage(rack, booting, options);
+      return undefined;
+    },
+    assumed: undefined,
+    plan: () => plan,
+    ask: () => approveUpgrade(rack, { view, behind, options, target }),
+    done: `${machines.map(({ name }) => name).join(', ')} run${machines.length === 1 ? 's' : ''} Talos ${systemName(target)}`,
+  };
+}
+
+/** What the operator is asked for: the system of each machine, before and after, and how long it takes on this rack. */
+async function viewUpgrade(
+  { options, watch, journal }: OpenRack,
+  {
+    plan,
+    seen,
+    target,
+  }: { readonly plan: Plan; readonly seen: readonly SeenMachine[]; readonly target: UpgradeTarget },
+): Promise<PlanView> {
+  const spec = { ...options.rackFile.spec, machines: seen.map(({ entry }) => entry) };
+  const learned = learnedMinutes(journal.entries);
+  const viewed = { spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map(), learned };
+  const view = await viewPlan(viewed, plan);
+  const withChange = (machine: PlannedMachine): PlannedMachine => {
+    const observation = seen.find(({ entry }) => entry.name === machine.name)?.observation;
+    if (observation === undefined || runsTarget(observation, target)) return { ...machine, changes: [] };
+    const before = systemName(systemOf(observation));
+    return { ...machine, changes: [{ document: 'system', path: 'Talos', before, after: systemName(target) }] };
+  };
+  return { ...view, machines: view.machines.map(withChange), estimatedMinutes: estimatePlan(plan, learned) };
+}
+
+/** Asks, unless this goes on with what was begun, and remembers what the cluster is to be from now on. */
+async function approveUpgrade(
+  rack: OpenRack,
+  {
+    view,
+    behind,
+    options,
+    target,
+  }: {
+    readonly view: PlanView;
+    readonly behind: readonly SeenMachine[];
+    readonly options: Pick<UpgradeOptions, 'approval'>;
+    readonly target: UpgradeTarget;
+  },
+): Promise<undefined> {
+  const { memory, journal } = rack;
+  const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
+    memory.upgradeOf(name).isUncertain || hasGoneBack(journal, name, observation);
+  const again = behind.filter((one) => memory.upgradeOf(one.entry.name).isConfirmed && !isOpen(one));
+  // Who was upgraded before and not let go again was in no plan that is broken off.
+  if (again.length === 0 && (behind.length === 0 || behind.some(isOpen))) return;
+  const by = await askApproval(view, [], options.approval);
+  await keepSettings(rack, by, view.digest);
+  for (const { entry } of again) await memory.allowUpgrade(entry.name, `to ${systemName(target)}, by ${by}`);
+}
+
+async function keepSettings({ memory, options }: OpenRack, by: string, plan = 'none'): Promise<void> {
+  const none = { disks: {}, found: {}, machines: {} };
+  const settings = settingsAfter(options.rackFile.spec, memory, (path) => path.startsWith('talos.'));
+  await memory.keepApproval({ plan, by, ...none, settings });
+}

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { faultFrom } from '../../../../core/fault.ts';
+import { healthySpec } from '../../../../installer/checks/testing/healthy-rack.ts';
+import type { OpenRack } from '../../../../rack/run/open-rack.ts';
+import type { SeenMachine } from '../look-at-systems.ts';
+import { ensureReleaseReady } from './ensure-release-ready.ts';
+
+const built = { image: { extensions: ['drbd'] }, disks: [] };
+const used = { disks: [{ name: 'drbd1000', signatures: [] }] };
+const stopped = /^The machines are not ready .* n1 uses DRBD/;
+
+it.each([
+  ['DRBD in its image', built, 'drbd', stopped],
+  ['an image that tells nothing, and a volume of DRBD', used, 'drbd', stopped],
+  ['the transport in the config that it runs', built, 'drbd_transport_tcp', /^ready$/],
+])('an upgrade to v1.14.4 of a machine with %s', async (_what, observation, module, end) => {
+  const spec = { ...healthySpec, talos: { ...healthySpec.talos, installer: 'registry.lab/installer' } };
+  const config = `version: v1alpha1\nmachine: { kernel: { modules: [{ name: ${module} }] } }\n`;
+  const rack = {
+    options: { rackFile: { spec }, emit: () => undefined },
+    cluster: { kube: async () => ({ nodes: new Map([['n1', 'v1.35.0']]) }), talos: async () => config },
+  } as unknown as OpenRack;
+  const seen = { entry: { name: 'n1' }, observation: { version: 'v1.13.9', ...observation } } as unknown as SeenMachine;
+  const said = await ensureReleaseReady(rack, [seen], 'v1.14.4').then(
+    () => 'ready',
+    (thrown: unknown) => faultFrom(thrown).message,
+  );
+  expect(said).toMatch(end);
+});

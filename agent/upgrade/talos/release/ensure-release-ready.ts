@@ -1,0 +1,62 @@
+import type { OpenRack } from '../../../../rack/run/open-rack.ts';
+import { installerExtensions, kernelModulesIn } from '../../../../talos/index.ts';
+import { drbdDevices } from '../../../disruption/gates/drbd-devices.ts';
+import { readConfig } from '../../../status/drift/read-running.ts';
+import type { SeenMachine } from '../look-at-systems.ts';
+import { newsOf, type ReleaseFacts, releaseNeeds, releaseNotReady } from './release-needs.ts';
+
+/**
+ * Each machine has what the release needs that it gets. Asked before anybody is: to find out behind a drain would be late. Fault
+ * `agent/release-not-ready`.
+ */
+export async function ensureReleaseReady(rack: OpenRack, machines: readonly SeenMachine[], to: string): Promise<void> {
+  const { emit, stop: signal } = rack.options;
+  const { nodes, usesIpvs } = await readKubernetes(rack);
+  const missing: string[] = [];
+  const news = new Set<string>();
+  for (const { entry, observation } of machines) {
+    const { version: from, image } = observation;
+    const facts: ReleaseFacts = {
+      ...{ from, to, usesIpvs },
+      kubernetes: nodes.get(entry.name) ?? rack.options.rackFile.spec.kubernetes.version,
+      extensions: image?.extensions ?? [],
+      nextExtensions: installerExtensions(rack.options.rackFile.spec),
+      inUse: [
+        ...(drbdDevices(observation).length > 0 ? ['drbd'] : []),
+        ...(observation.disks.some(({ signatures }) => /zfs/i.test(signatures.join())) ? ['zfs'] : []),
+      ],
+      modules: [],
+    };
+    // Most releases need no module, and then no config has to be read.
+    if (missingOf(facts).length > 0) {
+      const config = await rack.cluster.talos(entry, (client) => readConfig(client, { signal }));
+      const modules = config === undefined ? [] : kernelModulesIn(config);
+      missing.push(...missingOf({ ...facts, modules }).map((what) => `${entry.name} ${what}`));
+    }
+    news.add(newsOf(facts) ?? '');
+  }
+  for (const reason of news) if (reason !== '') emit({ type: 'plan.doubted', reason });
+  if (missing.length > 0) throw releaseNotReady({ missing, to });
+}
+
+const missingOf = (facts: ReleaseFacts) => releaseNeeds.flatMap((need) => need.missing(facts) ?? []);
+
+interface NodeStatus {
+  readonly nodeInfo?: { readonly kubeletVersion?: string };
+}
+
+/** The kubelet of each node, and how kube-proxy balances. */
+const readKubernetes = ({ cluster, options: { stop } }: Pick<OpenRack, 'cluster' | 'options'>) =>
+  cluster.kube(async (client) => {
+    const nodes = await client.list('v1', 'Node', undefined, stop);
+    const proxy = await client.get('apps/v1', 'DaemonSet', 'kube-proxy', 'kube-system', stop);
+    return {
+      nodes: new Map(
+        nodes.flatMap((node) => {
+          const version = (node['status'] as NodeStatus | undefined)?.nodeInfo?.kubeletVersion;
+          return version === undefined ? [] : [[node.metadata.name, version] as const];
+        }),
+      ),
+      usesIpvs: /--proxy-mode=ipvs|"mode":"ipvs"/.test(JSON.stringify(proxy?.['spec'] ?? {})),
+    };
+  });

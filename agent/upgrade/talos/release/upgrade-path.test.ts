@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import type { TalosObservation } from '../../../../core/machines/machine.ts';
+import { ensureOneStep, releasesTo } from './upgrade-path.ts';
+
+describe('ensureOneStep', () => {
+  it.each([
+    ['v1.13.8', 'v1.13.9'],
+    ['v1.13.9', 'v1.13.8'],
+    ['v1.12.7', 'v1.13.9'],
+  ])('lets %s go to %s', (from, to) => {
+    expect(() => ensureOneStep('cp-1', from, to)).not.toThrow();
+  });
+
+  it.each([
+    ['v1.11.6', 'v1.13.9', /the newest v1\.12\.x first/],
+    ['v1.14.8', 'v1.13.9', /a v1\.14\.x release first/],
+  ])('refuses %s to %s, and names the next step', (from, to, next) => {
+    expect(() => ensureOneStep('cp-1', from, to)).toThrow(
+      expect.objectContaining({ code: 'agent/upgrade-path', remedy: expect.stringMatching(next) as string }) as Error,
+    );
+  });
+});
+
+describe('releasesTo', () => {
+  const seen = (...versions: readonly string[]) =>
+    versions.map((version) => ({ observation: { version } as TalosObservation }));
+
+  it('leads from the oldest machine over each minor that was left out, by the releases that are named', () => {
+    expect(releasesTo('v1.14.8', seen('v1.13.9', 'v1.11.6'), ['v1.13.4'])).toEqual(['v1.12.7', 'v1.13.4', 'v1.14.8']);
+    expect(releasesTo('v1.14.8', seen('v1.13.9'), [])).toEqual(['v1.14.8']);
+    expect(releasesTo('v1.14.8', seen('v1.11.6'), undefined)).toEqual(['v1.14.8']);
+  });
+
+  it('asks for a release of a minor that is not known here', () => {
+    expect(() => releasesTo('v1.99.0', seen('v1.14.8'), [])).toThrow(/over Talos v1\.15/);
+  });
+});

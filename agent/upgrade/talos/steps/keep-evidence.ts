@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { faultFrom } from '../../../../core/fault.ts';
+import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
+import type { OpenRack } from '../../../../rack/run/open-rack.ts';
+import { readBootEntries } from '../../../../talos/index.ts';
+import { cordonFailed } from '../../../disruption/cordon.ts';
+
+/**
+ * Resolves to the path of a file with what a machine says of itself, for whoever finds out why its new system did not come up. Its node says
+ * so, too, for those who work at other computers.
+ */
+export type KeepEvidence = (entry: MachineSpec, why: string) => Promise<string | undefined>;
+
+/** A kernel says less before it is up; what goes on for ever is cut here. */
+const mostBytes = 4_000_000;
+
+export const evidenceKeeper =
+  ({ ports, options, cluster }: Pick<OpenRack, 'ports' | 'options' | 'cluster'>): KeepEvidence =>
+  async (entry, why) => {
+    if (options.readOnly) return undefined;
+    const { stop: signal, stateDirectory, emit } = options;
+    // Where Kubernetes does not answer, this journal still knows.
+    await cluster.kube((client) => cordonFailed(client, entry.name, why, signal)).catch(() => undefined);
+    const said = await cluster
+      .talos(entry, async (client) => {
+        const entries = await readBootEntries(client, { signal });
+        const pieces: Uint8Array[] = [];
+        let bytes = 0;
+        for await (const piece of client.dmesg({}, { signal })) {
+          pieces.push(piece);
+          bytes += piece.length;
+          if (bytes > mostBytes) break;
+        }
+        return `${JSON.stringify(entries)}\n\n${Buffer.concat(pieces).toString()}`;
+      })
+      .catch((thrown: unknown) => `It does not say more: ${faultFrom(thrown).message}\n`);
+    const folder = join(stateDirectory, 'failed-upgrades');
+    const at = ports.clock
+      .now()
+      .toISOString()
+      .replaceAll(/[-:]|\.\d+/g, '');
+    const path = join(folder, `${entry.name}-${at}.log`);
+    await ports.files.makeDirectory(folder, 0o700);
+    await ports.files.writeAtomically(path, `${why}\n\n${said}`, 0o600);
+    emit({ type: 'file.written', path, what: `is what ${entry.name} said after its upgrade failed` });
+    return path;
+  };

@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import type { TalosObservation } from '../../../../core/machines/machine.ts';
+import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../../core/values/millis.ts';
+import { noAnswer } from '../../../../rack/machines/machine-faults.ts';
+import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
+import { replaceSystem } from './replace-system.ts';
+
+const entry = { name: 'w-1', role: 'worker', address: '10.0.0.21', disk: {} } as MachineSpec;
+const told = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
+
+/** The step for a machine that is seen like this, with what was kept of it. */
+function stepFor(see: () => Partial<TalosObservation>) {
+  const kept: string[] = [];
+  const clock = new VirtualClock();
+  const step = replaceSystem({
+    ...{
+      entry,
+      clock,
+      after: [],
+      gates: [],
+      lastGates: [],
+      markBegun: async () => undefined,
+      hasGoneBack: () => false,
+      target: { version: 'v1.13.9', image: 'installer:v1.13.9' },
+    },
+    find: async () => ({ mode: 'configured', stage: 'running', bootMark: 'before', ...see() }) as TalosObservation,
+    talos: async () => ({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }) as never,
+    keepEvidence: async (_entry, why) => {
+      kept.push(why);
+      return undefined;
+    },
+  });
+  return { clock, kept, check: () => step.check(told, new AbortController().signal) };
+}
+
+describe('replaceSystem, once a machine was told to go', () => {
+  it('never tells it again when it comes back with the old system, and keeps what it says', async () => {
+    const { check, kept } = stepFor(() => ({ version: 'v1.13.8', bootMark: 'after' }));
+    await expect(check()).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
+    expect(kept).toHaveLength(1);
+  });
+
+  it.each([
+    [
+      'is silent',
+      () => {
+        throw noAnswer({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
+      },
+      /does not answer/,
+    ],
+    ['hangs in its shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
+  ])('gives up on one that %s for longer than any firmware takes', async (_what, see, last) => {
+    const { check, clock, kept } = stepFor(see);
+    await check().catch(() => undefined);
+    await clock.sleep(minutes(24));
+    expect(kept).toEqual([]);
+    await check().catch(() => undefined);
+    await clock.sleep(minutes(2));
+    await expect(check()).rejects.toMatchObject({
+      code: 'agent/not-back',
+      message: expect.stringMatching(last) as string,
+    });
+    expect(kept).toHaveLength(1);
+  });
+});

@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import { Journal } from '../../../../core/journal/journal.ts';
+import { observationOf } from '../../../../installer/checks/testing/healthy-rack.ts';
+import { systemName, systemOf } from '../../../../rack/machines/upgrade-target.ts';
+import { MemoryFiles } from '../../../../test/fakes/memory-files.ts';
+import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
+import { hasGoneBack, systemBefore } from './upgrade-past.ts';
+
+const old = observationOf(1, { version: 'v1.13.8' });
+
+/** The new system of w-1 has answered; these steps were started since. */
+async function journalWith(...since: readonly string[]) {
+  const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
+  const memory = { runs: systemName(systemOf(old)), version: old.version, entry: 'Talos-v1.13.8.efi' };
+  await journal.append({ type: 'step.started', step: 'upgrade/w-1', memory });
+  await journal.append({ type: 'step.confirmed', step: 'upgrade/w-1' });
+  for (const step of since) await journal.append({ type: 'step.started', step });
+  return journal;
+}
+
+describe('a machine whose new system has answered', () => {
+  it('has gone back when it runs the old one before it was given pods again, and the boot menu is told which that is', async () => {
+    const journal = await journalWith('cordon/w-1', 'uncordon/w-2');
+    expect(hasGoneBack(journal, 'w-1', old)).toBe(true);
+    expect(systemBefore(journal, 'w-1')).toEqual({ version: 'v1.13.8', entry: 'Talos-v1.13.8.efi' });
+  });
+
+  it('has not while it runs the new one, so that a still newer one may heal it', async () => {
+    expect(hasGoneBack(await journalWith(), 'w-1', { ...old, version: 'v1.13.9' })).toBe(false);
+  });
+
+  it.each(['uncordon', 'rollback', 'install'])('is past its trial behind %s', async (kind) => {
+    const journal = await journalWith(`${kind}/w-1`);
+    expect([hasGoneBack(journal, 'w-1', old), systemBefore(journal, 'w-1')]).toEqual([false, undefined]);
+  });
+});

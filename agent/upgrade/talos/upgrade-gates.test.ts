@@ -1,0 +1,169 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeClient } from '../../../cluster/index.ts';
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import { askGates, wait } from '../../../core/plan/gate.ts';
+import { gather } from '../../../core/plan/survey-gates.ts';
+import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
+import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { clusterClaim } from '../../../rack/access/cluster-lock.ts';
+import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import type { BootEntries } from '../../../talos/index.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { failureMark } from '../../disruption/cordon.ts';
+import { upgradePlan } from './upgrade-plan.ts';
+import type { UpgradeSite } from './upgrade-site.ts';
+
+/** A cluster right before cp-1 goes down for its upgrade. */
+interface World {
+  readonly entries: BootEntries;
+  /** Names of nodes that are not Ready. */
+  readonly away: readonly string[];
+  readonly etcd: Partial<EtcdCluster['members'][number]>;
+  readonly drbd: readonly string[];
+  readonly holder: string | undefined;
+  /** What the node of cp-1 says of an upgrade that failed. */
+  readonly failure: string | undefined;
+  /** What is wrong with the API servers of the other control planes. */
+  readonly apiProblem: string | undefined;
+}
+const healthy: World = {
+  ...{ entries: { booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }, away: [], etcd: {}, drbd: [] },
+  ...{ holder: undefined, failure: undefined, apiProblem: undefined },
+};
+
+/** What people of other tools complained about, and the gates that keep it from happening here. */
+const complaints: readonly {
+  readonly complaint: string;
+  readonly gates: readonly string[];
+  readonly when: Partial<World>;
+}[] = [
+  {
+    complaint: 'omni#1552: a machine that had fallen back was upgraded again, and the system that ran was deleted',
+    gates: ['boot-entry'],
+    when: { entries: { booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.9.efi' } },
+  },
+  {
+    complaint:
+      'omni#1552: a machine that had fallen back was upgraded again, here by somebody whose journal does not know',
+    gates: ['failed-upgrade'],
+    when: { failure: 'cp-1 was upgraded to v1.13.9, rebooted, and runs v1.13.8 again' },
+  },
+  {
+    complaint: 'omni#509: a machine went back to the system before by itself, long after its upgrade was called done',
+    gates: ['boot-entry'],
+    when: { entries: { ...healthy.entries, fallback: 'Talos-v1.13.7.efi' } },
+  },
+  {
+    complaint: 'talos#7423: a control plane was upgraded while another member of etcd was not well',
+    gates: ['etcd-majority'],
+    when: { etcd: { isHealthy: false } },
+  },
+  {
+    complaint: 'talos#5794: a control plane was upgraded while another was still a learner of etcd',
+    gates: ['etcd-majority'],
+    when: { etcd: { isLearner: true } },
+  },
+  {
+    complaint: 'cluster-api#10125: two control planes were away at the same time, and the cluster did not come back',
+    gates: ['one-control-plane'],
+    when: { away: ['cp-2'] },
+  },
+  {
+    complaint: 'the last API server that worked went down with its machine, while all nodes were Ready',
+    gates: ['api-survives'],
+    when: { apiProblem: 'is Running: CrashLoopBackOff' },
+  },
+  {
+    complaint: 'system-upgrade-controller#282: the next machine was drained before the last one was back',
+    gates: ['neighbours'],
+    when: { away: ['node-1'] },
+  },
+  {
+    complaint: 'piraeus-operator#953: a machine rebooted that had the only good copy of a volume',
+    gates: ['drbd'],
+    when: { drbd: ['drbd1000'] },
+  },
+  {
+    complaint: 'k0sctl#381: two people worked on one cluster at the same time',
+    gates: ['cluster-claim'],
+    when: { holder: 'anna@laptop' },
+  },
+];
+
+const { signal } = new AbortController();
+const [entry] = spec.machines;
+
+/** Of the step that takes cp-1 down; nothing else of the plan is asked. */
+const gatesOf = ({
+  kube,
+  clock,
+  askEtcd,
+  talos,
+}: {
+  kube: UseKube;
+  clock: VirtualClock;
+  askEtcd: UpgradeSite['askEtcd'];
+  talos?: unknown;
+}) => {
+  const site = {
+    ...{ spec, clock, askEtcd, cluster: { kube, talos }, claim: clusterClaim({ kube, clock, own: 'us' }) },
+    ...{ target: { version: 'v1.13.9', image: '' }, backup: { newest: undefined }, soak: 0 },
+    isRetried: () => false,
+  } as unknown as UpgradeSite;
+  return upgradePlan([[entry!]], site).find(({ id }) => id === `upgrade/${entry!.name}`)?.gates ?? [];
+};
+
+/** Ids of the gates that do not let the machine go. */
+async function objections(when: Partial<World>): Promise<readonly string[]> {
+  const { entries, away, etcd, drbd, holder, failure, apiProblem } = { ...healthy, ...when };
+  const clock = new VirtualClock();
+  const nodes = spec.machines.map(({ name }) => ({
+    ...{ apiVersion: 'v1', kind: 'Node', metadata: { name } },
+    status: { conditions: [{ type: 'Ready', status: away.includes(name) ? 'Unknown' : 'True' }] },
+  }));
+  const client = {
+    list: async (_version: string, kind: string) => (kind === 'Node' ? nodes : []),
+    get: async (_version: string, kind: string) => {
+      if (kind === 'Node')
+        return { metadata: { annotations: failure === undefined ? {} : { [failureMark]: failure } } };
+      return holder === undefined ? undefined : { spec: { holderIdentity: holder } };
+    },
+  } as unknown as KubeClient;
+  const kube: UseKube = (use) => use(client);
+  const member = { isLearner: false, isHealthy: true, isTold: true };
+  const members = spec.machines.flatMap(({ name, role }, at) =>
+    role === 'controlplane' ? [{ ...member, id: BigInt(at), hostname: name, ...(name === 'cp-3' ? etcd : {}) }] : [],
+  );
+  const talos = async () => ({ staticPods: [{ name: 'kube-system/kube-apiserver', problem: apiProblem }] });
+  const gates = gatesOf({ kube, clock, talos, askEtcd: async () => ({ members, problems: [], doubts: [] }) });
+  const image = { extensions: ['drbd'] };
+  const disks = observationOf(1).disks.concat(drbd.map((name) => ({ ...observationOf(1).disks[0]!, name })));
+  const observation = { ...observationOf(1), mode: 'configured', image, disks } as unknown as TalosObservation;
+  const found = { observation, entries, isWritten: false };
+  const answers = await Promise.all(gates.map((gate) => askGates([gate], found, signal)));
+  return gates.filter((_, at) => answers[at]?.kind !== 'pass').map(({ id }) => id);
+}
+
+describe('the gates before a machine goes down', () => {
+  it('let it go from a healthy cluster', async () => {
+    expect(await objections({})).toEqual([]);
+  });
+
+  it.each(complaints)('answer $complaint', async ({ gates, when }) => {
+    expect((await objections(when)).filter((id) => gates.includes(id))).not.toEqual([]);
+  });
+
+  it('each say where to look while they wait', () => {
+    const isNotAsked = () => Promise.reject(new Error('is not asked'));
+    const gates = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked });
+    const answers = gates.map((gate) => ({ gate, machine: 'cp-1', answer: wait('not yet') }));
+    expect(gather(answers).filter(({ hint }) => hint === undefined)).toEqual([]);
+  });
+
+  it('each answer a complaint: whoever adds one says which', () => {
+    const isNotAsked = () => Promise.reject(new Error('is not asked'));
+    const ids = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked }).map(({ id }) => id);
+    expect(ids.length).toBeGreaterThan(3);
+    expect(ids.filter((id) => !complaints.some(({ gates }) => gates.includes(id)))).toEqual([]);
+  });
+});

@@ -1,0 +1,51 @@
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { noCluster } from '../../../rack/access/cluster-access.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { runProposal } from '../../../rack/run/operate.ts';
+import type { RackJob } from '../../../rack/run/run-on-rack.ts';
+import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
+import type { UpgradeOptions } from '../upgrade-options.ts';
+import { lookAtSystems } from './look-at-systems.ts';
+import { proposeStage } from './propose-stage.ts';
+import { proposeSystems } from './propose-systems.ts';
+import { releasesTo } from './release/upgrade-path.ts';
+import { upgradePlan } from './upgrade-plan.ts';
+import { upgradeSite } from './upgrade-site.ts';
+
+/** Machines to the Talos that the rack file names, one after another. */
+export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
+  async steps(rack) {
+    const { spec } = options.rackFile;
+    if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
+    return upgradePlan([spec.machines], upgradeSite(rack, options));
+  },
+  async work(rack) {
+    const seen = await lookAtSystems(rack, options);
+    if ('early' in seen) return seen.early;
+    if (options.isStaged) return runProposal(rack, await proposeStage(rack, seen));
+    const { version } = options.rackFile.spec.talos;
+    const [first = version, ...others] = releasesTo(version, seen, options.through);
+    if (others.length === 0) return runProposal(rack, await proposeSystems(rack, options, seen));
+    return walk(rack, options, [first, ...others]);
+  },
+});
+
+/** All machines to one release after the other. A dry run shows the first: what the others take can be seen only then. */
+async function walk(rack: OpenRack, options: UpgradeOptions, releases: readonly string[]): Promise<RunOutcome> {
+  options.emit({ type: 'plan.doubted', reason: `All machines go to ${releases.join(', then to ')}.` });
+  let outcome: RunOutcome = { kind: 'shown', steps: 0 };
+  for (const release of releases) {
+    const there = { ...rack, options: { ...rack.options, rackFile: withTalos(rack.options.rackFile, release) } };
+    const seen = await lookAtSystems(there, options);
+    if ('early' in seen) return seen.early;
+    const { rackFile } = there.options;
+    outcome = await runProposal(there, await proposeSystems(there, { ...options, rackFile }, seen));
+    if (options.readOnly || (outcome.kind !== 'done' && outcome.kind !== 'shown')) return outcome;
+  }
+  return outcome;
+}
+
+const withTalos = <File extends { readonly spec: RackSpec }>(rackFile: File, version: string): File => ({
+  ...rackFile,
+  spec: { ...rackFile.spec, talos: { ...rackFile.spec.talos, version } },
+});

@@ -1,0 +1,57 @@
+import { seconds } from '../../core/values/millis.ts';
+import type { NodeWorld } from '../node-world.ts';
+import { zpool } from '../pools/pool-commands.ts';
+import type { NodeReading } from '../reading/read-node.ts';
+
+/** Something that is made of disks, such as `volume group linstor_data`. */
+export interface GroupHealth {
+  readonly what: string;
+  readonly troubles: readonly string[];
+}
+
+/** How well the volume groups, arrays and ZFS pools of a node are. */
+export async function examineGroups(world: NodeWorld, reading: NodeReading): Promise<readonly GroupHealth[]> {
+  const [program, ...args] = zpool('list', '-H', '-o', 'name,health');
+  // A node without ZFS prints nothing.
+  const { exitCode, output } = await world.run(program, args, seconds(30));
+  const isZfsSilent = exitCode !== 0 && (await world.readText('/sys/module/zfs/initstate')) !== undefined;
+  const mdstat = (await world.readText('/proc/mdstat')) ?? '';
+  const targets = await world.run('dmsetup', ['status', '--noflush', '--target', 'raid'], seconds(30));
+  return [
+    ...volumeGroups(reading),
+    ...(isZfsSilent ? [{ what: 'zpool', troubles: ['does not answer'] }] : []),
+    // A letter for each half: `A` is whole, `a` is being filled, `D` is dead.
+    ...[...targets.output.matchAll(/^(\S+): \d+ \d+ raid \S+ \d+ (\S+)/gm)].map(([, name = '', halves = '']) => ({
+      what: `mirror ${name}`,
+      troubles: /^A+$/.test(halves) ? [] : [/^[Aa]+$/.test(halves) ? 'is being filled' : 'has lost a half'],
+    })),
+    ...[...mdstat.matchAll(/^(md\S+) : (\S+).*\n(.*)/gm)].map(([, name = '', state, disks = '']) => ({
+      what: `array ${name}`,
+      troubles: state === 'active' && !/\[U*_[U_]*\]/.test(disks) ? [] : ['lacks a disk'],
+    })),
+    ...[...output.matchAll(/^(\S+)\t(\S+)$/gm)].map(([, name = '', health = '']) => ({
+      what: `zpool ${name}`,
+      troubles: health === 'ONLINE' ? [] : [`is ${health}`],
+    })),
+  ];
+}
+
+const volumeGroups = ({ physical, logical }: NodeReading): readonly GroupHealth[] =>
+  [
+    ...Map.groupBy(
+      physical.filter(({ group }) => group !== ''),
+      ({ group }) => group,
+    ),
+  ].map(([group, members]) => ({
+    what: `volume group ${group}`,
+    troubles: [
+      ...(members.some(({ isMissing }) => isMissing) ? ['lacks a disk'] : []),
+      ...logical
+        .filter(({ groupId }) => members.some((member) => member.groupId === groupId))
+        .flatMap(({ name, usedPercent = 0, metadataPercent }) =>
+          metadataPercent !== undefined && Math.max(usedPercent, metadataPercent) > 90
+            ? [`${name} has used ${usedPercent}% of its room and ${metadataPercent}% of its metadata`]
+            : [],
+        ),
+    ],
+  }));

@@ -1,0 +1,52 @@
+import type { Replica } from '../../cluster/index.ts';
+import { seconds } from '../../core/values/millis.ts';
+import type { NodeWorld } from '../node-world.ts';
+import type { LogicalVolume } from '../reading/parse-lvm.ts';
+import { readNode } from '../reading/read-node.ts';
+import { examineGroups, type GroupHealth } from './examine-groups.ts';
+import { type DiskHealth, parseSmart } from './parse-smart.ts';
+
+/** What Talos has no call for. */
+export interface NodeHealth {
+  readonly disks: readonly (DiskHealth & { readonly wwid?: string })[];
+  /** Errors since the machine was started; absent where nobody counts them. */
+  readonly memory?: { readonly corrected: number; readonly uncorrected: number };
+  /** Thin pools of LVM: what is full stops whoever writes. */
+  readonly thinPools: readonly LogicalVolume[];
+  readonly groups: readonly GroupHealth[];
+  readonly replicas: readonly Replica[];
+}
+
+/** How well the parts of a node are. Fault `node/unread`. */
+export async function examineNode(world: NodeWorld): Promise<NodeHealth> {
+  const reading = await readNode(world);
+  const { disks, logical, replicas } = reading;
+  const health: (DiskHealth & { wwid?: string })[] = [];
+  for (const { path, wwid } of disks) {
+    const { output } = await world.run('smartctl', ['--json', '--all', path], seconds(30));
+    health.push({ ...parseSmart(path, output), ...(wwid === undefined ? {} : { wwid }) });
+  }
+  const memory = await readMemoryErrors(world);
+  return {
+    disks: health,
+    ...(memory === undefined ? {} : { memory }),
+    thinPools: logical.filter(({ metadataPercent }) => metadataPercent !== undefined),
+    groups: await examineGroups(world, reading),
+    replicas,
+  };
+}
+
+/** The kernel counts them for each memory controller. */
+async function readMemoryErrors(world: NodeWorld): Promise<NodeHealth['memory']> {
+  const total = { corrected: 0, uncorrected: 0 };
+  for (let controller = 0; ; controller++) {
+    const folder = `/sys/devices/system/edac/mc/mc${controller}`;
+    const [corrected, uncorrected] = await Promise.all([
+      world.readText(`${folder}/ce_count`),
+      world.readText(`${folder}/ue_count`),
+    ]);
+    if (corrected === undefined) return controller === 0 ? undefined : total;
+    total.corrected += Number(corrected);
+    total.uncorrected += Number(uncorrected ?? 0);
+  }
+}

@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import { SimDisk } from '../../simulator/disk/sim-disk.ts';
+import { nodePrograms } from '../../simulator/node/node-programs.ts';
+import type { NodeWorld } from '../node-world.ts';
+import { arrangePool } from './arrange-pool.ts';
+import { comparePool } from './compare-pool.ts';
+
+const pool = { kind: 'lvm-thin', group: 'linstor_data', volume: 'data' } as const;
+const named = (...serials: readonly string[]) => serials.map((serial) => ({ serial }));
+
+/** A node with these disks of 1 TB, `A` with the pool. `commands`: what was run where LINSTOR's satellite lives. */
+function node(change: Partial<NodeWorld> = {}) {
+  const disks = ['A', 'B', 'C'].map((serial, at) => {
+    const place = { name: `nvme${at}n1`, path: `/dev/nvme${at}n1`, serial };
+    return new SimDisk({
+      ...place,
+      ...{ model: '', sizeBytes: 10n ** 12n, transport: 'nvme', rotational: false, signatures: [] },
+    });
+  });
+  disks[0]?.joinGroup('linstor_data');
+  const commands: string[] = [];
+  const programs = nodePrograms(disks);
+  const world: NodeWorld = {
+    ...programs,
+    async run(program, args, within) {
+      if (program === 'nsenter') commands.push(args.slice(4).join(' '));
+      return programs.run(program, args, within);
+    },
+    ...change,
+  };
+  return { world, disks, commands };
+}
+
+describe('arrangePool', () => {
+  it('moves what is on a disk to its successor before the pool gives it back', async () => {
+    const { world, commands } = node();
+    expect(await comparePool(world, pool, named('B'))).toMatchObject({
+      taken: [{ serial: 'B' }],
+      given: [{ serial: 'A' }],
+    });
+    expect(commands).toEqual([]);
+    expect(await arrangePool(world, pool, named('B'))).toEqual({ taken: [], given: [], obstacles: [] });
+    expect(commands).toEqual([
+      'vgextend linstor_data /dev/nvme1n1',
+      'pvmove /dev/nvme0n1',
+      'vgreduce linstor_data /dev/nvme0n1',
+      'pvremove /dev/nvme0n1',
+      'lvextend --extents +100%FREE linstor_data/data',
+    ]);
+  });
+
+  it.each<[string, readonly string[], RegExp]>([
+    ['gives nothing back without a successor', [], /a pool needs a disk/],
+    ['takes no disk that holds something', ['A', 'C'], /nvme2n1 is not empty/],
+    ['takes no disk that nobody finds', ['A', 'D'], /no disk here has the serial D/],
+  ])('%s', async (_what, serials, reason) => {
+    const { world, disks, commands } = node();
+    const last = disks.at(-1);
+    if (last !== undefined) last.signatures = [{ partition: 0, name: 'ext4' }];
+    expect((await arrangePool(world, pool, named(...serials))).obstacles.join()).toMatch(reason);
+    expect(commands).toEqual([]);
+  });
+
+  it('changes nothing where it cannot keep LINSTOR from changing the same group', async () => {
+    const { world, commands } = node({ findProcess: async () => undefined });
+    expect((await arrangePool(world, pool, named('A', 'B'))).obstacles).toEqual(['no satellite of LINSTOR runs here']);
+    expect(commands).toEqual([]);
+  });
+
+  it('stops at the first command that fails, says what is still to do, and goes on with that', async () => {
+    const { world, commands } = node();
+    const run: NodeWorld['run'] = async (program, args, within) =>
+      args.includes('pvmove') ? { exitCode: 5, output: '', errors: 'Read error' } : world.run(program, args, within);
+    const { given, obstacles } = await arrangePool({ ...world, run }, pool, named('B'));
+    expect([given, obstacles]).toMatchObject([
+      [{ serial: 'A' }],
+      [expect.stringContaining('pvmove /dev/nvme0n1: Read error')],
+    ]);
+    expect(commands).toEqual(['vgextend linstor_data /dev/nvme1n1']);
+    expect((await arrangePool(world, pool, named('B'))).obstacles).toEqual([]);
+    expect(commands[1]).toBe('pvmove /dev/nvme0n1');
+  });
+});

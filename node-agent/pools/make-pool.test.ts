@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { nodePrograms } from '../../simulator/node/node-programs.ts';
+import { emptyDisk } from '../../test/fakes/storage-rack.ts';
+import type { NodeWorld } from '../node-world.ts';
+import { makePool, surveyPool } from './make-pool.ts';
+
+const pool = { kind: 'lvm-thin', group: 'local_data', volume: 'thin' } as const;
+
+it.each([
+  ['b', '/dev/b is not empty'],
+  ['c', 'no disk here has the serial c'],
+])('makes no pool of a and %s: %s', async (serial, why) => {
+  const disks = [emptyDisk('a'), emptyDisk('b')];
+  disks[1]?.joinZpool('tank', false);
+  expect(await makePool(nodePrograms(disks), pool, [{ serial: 'a' }, { serial }])).toEqual({
+    state: 'absent',
+    obstacles: [why],
+  });
+  expect(disks[0]?.signatures).toEqual([]);
+});
+
+it('does not take what was broken off for the pool', async () => {
+  const world = nodePrograms([emptyDisk('a')]);
+  const run: NodeWorld['run'] = async (program, ...rest) =>
+    program === 'lvcreate' ? { exitCode: 3, output: '', errors: 'no thin-pool target' } : world.run(program, ...rest);
+  expect((await makePool({ ...world, run }, pool, [{ serial: 'a' }])).obstacles).toEqual([
+    'lvcreate: no thin-pool target',
+  ]);
+  expect((await surveyPool(world, pool, [{ serial: 'a' }])).state).toBe('absent');
+});

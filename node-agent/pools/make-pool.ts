@@ -1,0 +1,43 @@
+import { minutes } from '../../core/values/millis.ts';
+import { findDisks } from '../emptying/find-disks.ts';
+import type { NodeWorld } from '../node-world.ts';
+import type { DiskName, NodePool, SurveyAnswer } from '../order.ts';
+import type { BlockDevice } from '../reading/block-device.ts';
+import { readNode } from '../reading/read-node.ts';
+import { judgeArrangement } from './judge-arrangement.ts';
+import { poolCommands } from './pool-commands.ts';
+import { readLayout } from './read-layout.ts';
+import { whyNotEmpty } from './why-not-empty.ts';
+
+/** Whether a pool is there as it is asked for, or else what is in the way of making it. Writes nothing. Fault `node/unread`. */
+export async function surveyPool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<SurveyAnswer> {
+  const { state, obstacles } = await survey(world, pool, names);
+  return { state, obstacles };
+}
+
+async function survey(
+  world: NodeWorld,
+  pool: NodePool,
+  names: readonly DiskName[],
+): Promise<SurveyAnswer & { readonly disks: readonly BlockDevice[] }> {
+  const reading = await readNode(world);
+  const { found, problems } = findDisks(names, reading.disks);
+  const disks = found.map(({ disk }) => disk);
+  const layout = await readLayout(world, reading, pool);
+  if (layout === undefined)
+    return { disks, state: 'absent', obstacles: [...problems, ...(await whyNotEmpty(world, disks))] };
+  const { taken, given } = judgeArrangement(reading, pool, disks);
+  const isFresh = layout.isUnused && taken.length + given.length + layout.degraded.length === 0;
+  return { disks, state: isFresh ? 'fresh' : 'used', obstacles: [...problems, ...layout.misfits] };
+}
+
+/** Makes a pool that is not there, of all these disks or of none. It stops at the first command that fails. Fault `node/unread`. */
+export async function makePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<SurveyAnswer> {
+  const { state, obstacles, disks } = await survey(world, pool, names);
+  if (state !== 'absent' || obstacles.length > 0) return { state, obstacles };
+  for (const [program, ...args] of poolCommands(pool, disks)) {
+    const { exitCode, errors } = await world.run(program, args, minutes(5));
+    if (exitCode !== 0) return { state, obstacles: [`${program}: ${errors.trim() || 'was ended'}`] };
+  }
+  return surveyPool(world, pool, names);
+}

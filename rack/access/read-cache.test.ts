@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeClient } from '../../cluster/index.ts';
+import { millis } from '../../core/values/millis.ts';
+import type { ClusterAccess } from './cluster-access.ts';
+import { Glance } from './read-cache.ts';
+
+function site() {
+  const asked: string[] = [];
+  const time = { now: 0 };
+  const answer = async (what: string) => {
+    asked.push(what);
+    return ['a', 'b'].map((name) => ({ metadata: { name }, spec: { nodeName: name } }));
+  };
+  const client = {
+    list: (_: string, kind: string) => answer(kind),
+    get: (_: string, kind: string) => answer(kind),
+    apply: () => answer('write'),
+    askService: () => answer('service'),
+  } as unknown as KubeClient;
+  const glance = new Glance({ monotonic: () => millis(time.now) });
+  const { kube } = glance.cluster({ kube: (use) => use(client) } as ClusterAccess);
+  return { asked, time, glance, kube };
+}
+
+describe('a glance', () => {
+  it('lists nodes and pods once for all who want some of them', async () => {
+    const { asked, glance, kube } = site();
+    const of = (name: string) =>
+      kube(async (client) => [
+        (await client.get('v1', 'Node', name))?.metadata.name,
+        (await client.podsOn(name)).length,
+      ]);
+    expect(await glance.during(() => Promise.all(['a', 'b', 'c'].map(of)))).toEqual([
+      ['a', 1],
+      ['b', 1],
+      [undefined, 0],
+    ]);
+    expect(asked).toEqual(['Node', 'Pod']);
+  });
+
+  it('leaves no answer to what comes after it, also when it has failed', async () => {
+    const { asked, glance, kube } = site();
+    const nodes = () => kube((client) => client.list('v1', 'Node'));
+    await expect(glance.during(() => nodes().then(() => Promise.reject(new Error('lost'))))).rejects.toThrow('lost');
+    await nodes();
+    await nodes();
+    expect(asked).toHaveLength(3);
+  });
+
+  it('reads anew what was written meanwhile', async () => {
+    const { asked, glance, kube } = site();
+    const read = () => kube((client) => client.get('v1', 'Lease', 'a', 'b'));
+    await glance.during(async () => {
+      await Promise.all([read(), read()]);
+      await kube((client) =>
+        client.apply({ apiVersion: 'v1', kind: 'Lease', metadata: { name: 'a', namespace: 'b' } }),
+      );
+      await read();
+    });
+    expect(asked).toEqual(['Lease', 'write', 'Lease']);
+  });
+
+  it('asks a Service anew for whoever looks again later', async () => {
+    const { asked, time, glance, kube } = site();
+    await glance.during(async () => {
+      for (time.now of [0, 100, 5000])
+        await kube((client) => client.askService({ name: 'linstor', namespace: 'a', port: 1, path: '/' }));
+    });
+    expect(asked).toHaveLength(2);
+  });
+});

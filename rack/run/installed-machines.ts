@@ -1,0 +1,14 @@
+import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import { ensureMachine } from '../machines/choosing/ensure-machine.ts';
+import type { OpenRack } from './open-rack.ts';
+
+/** The machines of the cluster, or those of them that are named. What is in the rack file and not installed yet is for `node add`. */
+export function installedMachines(
+  { memory, options: { rackFile } }: Pick<OpenRack, 'memory' | 'options'>,
+  named: readonly string[],
+): readonly MachineSpec[] {
+  for (const name of named) ensureMachine(rackFile.spec, name);
+  return rackFile.spec.machines.filter(({ name }) =>
+    named.length === 0 ? memory.installOf(name).isBegun : named.includes(name),
+  );
+}

@@ -1,0 +1,17 @@
+import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import { machineLocked } from '../control/obey-orders.ts';
+import { installedMachines } from './installed-machines.ts';
+import type { OpenRack } from './open-rack.ts';
+
+/** The machines of the cluster, or those of them that are named, without what somebody has locked. Fault `rack/machine-locked` for one that is named. */
+export function machinesToChange(
+  rack: Pick<OpenRack, 'memory' | 'options' | 'orders'>,
+  named: readonly string[],
+): readonly MachineSpec[] {
+  const { locked } = rack.orders.standing();
+  for (const name of named) {
+    const reason = locked.get(name);
+    if (reason !== undefined) throw machineLocked({ name, reason });
+  }
+  return installedMachines(rack, named).filter(({ name }) => !locked.has(name));
+}

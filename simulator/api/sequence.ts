@@ -1,0 +1,116 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import {
+  PhaseEvent_Action as PhaseAction,
+  PhaseEventSchema,
+  SequenceEvent_Action as SequenceAction,
+  SequenceEventSchema,
+  TaskEvent_Action as TaskAction,
+  TaskEventSchema,
+} from '../../talos/gen/machine/event_pb.ts';
+import type { NodeEvents } from '../node/node-events.ts';
+
+/** A phase and its tasks. */
+type Phase = readonly [phase: string, ...tasks: string[]];
+
+const stopEverything: Phase = ['stopEverything', 'stopAllServices'];
+
+/**
+ * What Talos v1.13.9 does in each sequence, up to a phase in which it takes its time. Of a reset, a shutdown and an upgrade
+ * nothing was recorded: here they go as a reboot does.
+ */
+export const phases = {
+  /** Waits for a config. */
+  initialize: [
+    ['systemRequirements', 'enforceKSPPRequirements'],
+    ['earlyServices', 'startContainerd', 'startUdevd', 'startMachined', 'startApid', 'startAuditd', 'startSyslogd'],
+    ['usb', 'waitForUSB'],
+    ['meta', 'reloadMeta'],
+    ['config', 'loadConfig'],
+  ],
+  install: [
+    ['env', 'setUserEnvVars'],
+    ['install', 'install'],
+  ],
+  installed: [
+    ['meta', 'reloadMeta'],
+    ['saveMeta', 'flushMeta'],
+    ['volumeFinalize', 'teardownLifecycle'],
+    stopEverything,
+  ],
+  findDisk: [
+    ['memorySizeCheck', 'memorySizeCheck'],
+    ['diskSizeCheck', 'diskSizeCheck'],
+  ],
+  boot: [
+    ['env', 'waitForCARoots', 'setUserEnvVars'],
+    ['dbus', 'startDBus'],
+    ['ephemeral', 'mountEphemeralPartition'],
+    ['udevSetup', 'writeUdevRules'],
+    ['userDisks', 'mountUserDisks'],
+    ['userSetup', 'writeUserFiles'],
+    ['startEverything', 'startAllServices'],
+  ],
+  leave: [['cleanup', 'stopAllPods']],
+  left: [
+    ['dbus', 'stopDBus'],
+    ['stopServices', 'stopServicesForUpgrade'],
+    ['umount', 'unmountPodMounts'],
+    ['unmountBind', 'unmountSystemDiskBindMounts'],
+    ['unmountSystem', 'unmountEphemeralPartition'],
+    ['volumeFinalize', 'teardownLifecycle'],
+    ['kexec', 'kexecPrepare'],
+    stopEverything,
+  ],
+} as const satisfies Readonly<Record<string, readonly Phase[]>>;
+
+/** One sequence of a node, as its events tell it. It begins when it is made. */
+export class Sequence {
+  readonly #events: NodeEvents;
+  readonly #name: string;
+  readonly #actorId: string;
+  #open: Phase | undefined;
+
+  constructor(events: NodeEvents, name: string, actorId = '') {
+    this.#events = events;
+    this.#name = name;
+    this.#actorId = actorId;
+    this.#tell(SequenceAction.START);
+  }
+
+  /** Through these phases, and stays in the last one. */
+  go(ahead: readonly Phase[]): this {
+    for (const phase of ahead) {
+      this.#tellPhase('STOP');
+      this.#open = phase;
+      this.#tellPhase('START');
+    }
+    return this;
+  }
+
+  end(): void {
+    this.#tellPhase('STOP');
+    this.#tell(SequenceAction.STOP);
+  }
+
+  fail(error: MessageInitShape<typeof SequenceEventSchema>['error']): void {
+    this.#tell(SequenceAction.STOP, error);
+  }
+
+  #tell(action: SequenceAction, error?: MessageInitShape<typeof SequenceEventSchema>['error']): void {
+    const event = { sequence: this.#name, action, ...(error === undefined ? {} : { error }) };
+    this.#events.publish(SequenceEventSchema, event, this.#actorId);
+  }
+
+  #tellPhase(action: 'START' | 'STOP'): void {
+    if (this.#open === undefined) return;
+    const [phase, ...tasks] = this.#open;
+    const tellTasks = () => {
+      for (const task of tasks) {
+        this.#events.publish(TaskEventSchema, { task, action: TaskAction[action] }, this.#actorId);
+      }
+    };
+    if (action === 'STOP') tellTasks();
+    this.#events.publish(PhaseEventSchema, { phase, action: PhaseAction[action] }, this.#actorId);
+    if (action === 'START') tellTasks();
+  }
+}

@@ -1,0 +1,146 @@
+import { status } from '@grpc/grpc-js';
+import { millis } from '../../core/values/millis.ts';
+import {
+  type ApplyConfigurationRequest,
+  ApplyConfigurationRequest_Mode as Mode,
+} from '../../talos/gen/machine/machine_pb.ts';
+import { isOldMaintenance } from '../api/talos-access.ts';
+import { Refusal } from '../api/talos-call.ts';
+import { matchDisk } from '../disk/match-disk.ts';
+import type { TalosNode } from '../node/talos-node.ts';
+import { isSince } from '../node/talos-release.ts';
+import { needsReboot } from './needs-reboot.ts';
+import { type NodeConfig, readNodeConfig } from './node-config.ts';
+import { unifiedDiff } from './unified-diff.ts';
+
+export interface Taken {
+  /** The mode that was used in the end. */
+  readonly mode: Mode;
+  readonly details: string;
+  readonly takeEffect: () => void;
+}
+
+/** What a node does with a config; throws a refusal. In maintenance mode it starts the installation. */
+export function takeConfig(node: TalosNode, request: ApplyConfigurationRequest): Taken {
+  const { mode } = request;
+  // Before 1.14 whatever is asked for ends a trial, be it refused or a dry run.
+  if (mode !== Mode.TRY && !isSince(node.version, 14)) endTrial(node);
+  refuseMode(node, mode);
+  if (node.stage === 'installing' || node.stage === 'rebooting' || node.isRebootDue) {
+    throw new Refusal(status.FAILED_PRECONDITION, 'a configuration is being applied');
+  }
+  const read = readNodeConfig(new TextDecoder().decode(request.data), node.version);
+  if ('problems' in read) throw invalid(read.problems);
+  const { config } = read;
+  // An installed node is never asked for its install disk again.
+  const wish = config.install?.disk;
+  if (
+    node.systemDisk?.install?.config === undefined &&
+    wish !== undefined &&
+    matchDisk(wish, node.host.disks) === undefined
+  ) {
+    throw invalid(['no disk matches the install disk selector']);
+  }
+  const taken = node.isConfigured ? takeWhileRunning(node, config, request) : takeInMaintenance(node, config, mode);
+  return request.dryRun ? onlyTold(taken, node.config, config) : taken;
+}
+
+/** A dry run: what would be done, and what would be another config. */
+function onlyTold({ mode, details }: Taken, before: NodeConfig | undefined, { text }: NodeConfig): Taken {
+  const diff = before === undefined ? '' : unifiedDiff(before.text, text);
+  const summary = details === '' ? '' : `${details} (skipped in dry-run).\n`;
+  const shown = before === undefined ? '' : `Config diff:\n\n${diff === '' ? 'No changes.\n' : diff}`;
+  return { mode, details: `Dry run summary:\n${summary}${shown}`, takeEffect: () => undefined };
+}
+
+function refuseMode(node: TalosNode, mode: Mode): void {
+  const isRefused = isOldMaintenance(node)
+    ? mode === Mode.NO_REBOOT || mode === Mode.STAGED
+    : node.isConfigured && mode === Mode.REBOOT && isSince(node.version, 14);
+  if (isRefused) throw new Refusal(status.UNIMPLEMENTED, `apply configuration mode ${mode} is not supported`);
+}
+
+function takeInMaintenance(node: TalosNode, config: NodeConfig, mode: Mode): Taken {
+  const isOld = isOldMaintenance(node);
+  if (mode === Mode.STAGED) return { mode, details: 'Staged configuration', takeEffect: () => undefined };
+  const used = isOld || mode === Mode.TRY ? mode : Mode.NO_REBOOT;
+  return {
+    mode: used,
+    details: '',
+    takeEffect: () => {
+      // From 1.13 on a trial installs all the same, and then goes back to what was before: no config.
+      node.isOnTrial = mode === Mode.TRY && !isOld;
+      node.accept(config);
+    },
+  };
+}
+
+const applied: Readonly<Record<Mode, string>> = {
+  [Mode.AUTO]: '',
+  [Mode.NO_REBOOT]: 'Applied configuration without a reboot',
+  [Mode.REBOOT]: 'Applied configuration with a reboot',
+  [Mode.STAGED]: 'Staged configuration to be applied after the next reboot',
+  [Mode.TRY]: "The config is applied in 'try' mode",
+};
+
+/** The simulation changes nothing of what runs but the config that it shows; the rest comes with the next boot. */
+function takeWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyConfigurationRequest): Taken {
+  const { mode } = request;
+  const before = node.config;
+  // 1.14 never reboots by itself: what needs it waits for the next one.
+  const reason = before === undefined || isSince(node.version, 14) ? undefined : needsReboot(before.text, config.text);
+  if (reason !== undefined && (mode === Mode.NO_REBOOT || mode === Mode.TRY)) {
+    throw new Refusal(status.INVALID_ARGUMENT, `this config change can't be applied in immediate mode: ${reason}`);
+  }
+  const used = mode === Mode.AUTO ? (reason === undefined ? Mode.NO_REBOOT : Mode.REBOOT) : mode;
+  const keep = () => {
+    endTrial(node);
+    node.kept = config.text;
+    const install = node.systemDisk?.install;
+    if (install !== undefined) install.config = config.text;
+  };
+  const takeEffect = () => {
+    if (used === Mode.TRY) beginTrial(node, Number(request.tryModeTimeout?.seconds ?? 60n) * 1000);
+    else keep();
+    const trusted = node.config?.trusted.join();
+    if (used === Mode.NO_REBOOT || used === Mode.TRY) node.change({ config });
+    if (node.config?.trusted.join() !== trusted) void node.renewCertificate();
+    if (used === Mode.REBOOT) {
+      node.isRebootDue = true;
+      node.act({ sequence: 'reboot', actorId: node.events.newActor(), stage: 'rebooting', end: 'kexec' });
+    }
+  };
+  return {
+    mode: used,
+    details: reason === undefined ? (applied[used] ?? '') : `Applied configuration with a reboot: ${reason}`,
+    takeEffect,
+  };
+}
+
+/** Talos goes back by itself, to what is in use now; since 1.14.3 to what was before an earlier trial that still runs. */
+function beginTrial(node: TalosNode, span: number): void {
+  const earlier = isSince(node.version, 14, 3) ? node.trial?.before : undefined;
+  const before = earlier ?? node.config;
+  endTrial(node);
+  if (before === undefined) return;
+  const timer = new AbortController();
+  node.trial = { before, timer };
+  void node.host.clock.sleep(millis(span), timer.signal).then(() => {
+    if (timer.signal.aborted) return;
+    node.trial = undefined;
+    node.change({ config: before });
+  });
+}
+
+function endTrial(node: TalosNode): void {
+  node.trial?.timer.abort();
+  node.trial = undefined;
+}
+
+function invalid(problems: readonly string[]): Refusal {
+  const lines = problems.map((one) => `\t* ${one}\n`).join('');
+  return new Refusal(
+    status.INVALID_ARGUMENT,
+    `${problems.length} error${problems.length === 1 ? '' : 's'} occurred:\n${lines}`,
+  );
+}

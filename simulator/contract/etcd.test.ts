@@ -1,0 +1,77 @@
+import { isDeepStrictEqual } from 'node:util';
+import { afterEach, describe, expect, it } from 'vitest';
+import { millis } from '../../core/values/millis.ts';
+import { connectTalos, type TalosClient } from '../../talos/index.ts';
+import { etcdOnVip, type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
+import { outcomeNow, outcomeOf, type RecordedCall, recordedCalls } from './recorded-calls.ts';
+
+/** No Kubernetes answers at the endpoint of the config. */
+const withoutKubernetes = (config: string) => config.replaceAll(/(https:\/\/127\.\d+\.)2\.1:6443/g, '$19.9:6443');
+const notOnVip = (config: string) =>
+  etcdOnVip(config).replace(/^( {2}etcd:\n)/m, '$1    advertisedSubnets:\n      - 127.0.0.0/8\n');
+
+describe('etcd of the simulated node, beside what a real one answered', () => {
+  const open: { close(): unknown }[] = [];
+  afterEach(async () => {
+    for (const one of open.splice(0)) await one.close();
+  });
+
+  const start = async (patch: (config: string) => string) => {
+    const lone = await startLoneNode({ net: 106, talosVersion: 'v1.13.9', isInstalled: true, patch });
+    const client = connectTalos({ address: lone.address, keys: lone.keys });
+    open.push(client, lone);
+    await client.bootstrap();
+    while (lone.node.services.get('etcd')?.healthy !== true) await lone.node.host.clock.sleep(millis(100));
+    return { lone, client };
+  };
+  const clusterOf = ({ node }: LoneNode) => node.host.fabric.etcd.clusters[0]!;
+
+  /** A hang is told from an answer by the deadline, for which the slowest answer of the simulation has time enough. */
+  const ask = (client: TalosClient, { call, with: wish, fault }: RecordedCall, memberId: bigint): Promise<unknown> => {
+    const options = { ...wish, ...(fault === 'talos/unreachable' ? { deadline: millis(400) } : {}) };
+    if (call === 'etcdRemoveMember') return client.etcdRemoveMember(memberId, options);
+    if (call === 'etcdSnapshot') {
+      return Array.fromAsync(client.etcdSnapshot(options)).then((pieces) => Buffer.concat(pieces).length);
+    }
+    return client[call as 'etcdMembers'](options);
+  };
+
+  it.each([
+    { recording: 'etcd-deaf-on-vip', patch: notOnVip },
+    { recording: 'etcd-on-vip', patch: etcdOnVip },
+  ])('answers as in $recording', async ({ recording, patch }) => {
+    const { client } = await start((config) => withoutKubernetes(patch(config)));
+    for (const row of await recordedCalls(recording)) {
+      expect([row.call, await outcomeNow(ask(client, row, 1n), row)]).toEqual([row.call, outcomeOf(row)]);
+    }
+  });
+
+  it('joins as in etcd-joins, under a new id, when it is booted after it has left', async () => {
+    const { lone, client } = await start(etcdOnVip);
+    const cluster = clusterOf(lone);
+    const before = lone.node.etcdMemberId;
+    Object.assign(cluster.add('cp-2', '127.106.2.12', false), { isUp: true, isNamed: true });
+    await client.etcdLeave();
+    expect(cluster.listed.map(({ hostname }) => hostname)).toEqual(['cp-2']);
+    const booted = lone.nextBoot();
+    await client.reboot();
+    await booted;
+    const seen: object[] = [];
+    while (seen.length < 3) {
+      const own = cluster.listed.find(({ hostname }) => hostname === 'cp-1');
+      const now = own && { hostname: own.isNamed ? 'cp-3' : '', isLearner: own.isLearner };
+      if (now !== undefined && !isDeepStrictEqual(now, seen.at(-1))) seen.push(now);
+      await lone.node.host.clock.sleep(millis(50));
+    }
+    expect(seen).toEqual(await recordedCalls('etcd-joins'));
+    expect(lone.node.etcdMemberId).not.toBe(before);
+  });
+
+  it('answers as in etcd-quorum-lost', async () => {
+    const { lone, client } = await start((config) => withoutKubernetes(etcdOnVip(config)));
+    const paused = clusterOf(lone).add('cp-2', '127.106.2.12', false);
+    const rows = await recordedCalls('etcd-quorum-lost');
+    const outcomes = await Promise.all(rows.map((row) => outcomeNow(ask(client, row, paused.id), row)));
+    expect(outcomes).toEqual(rows.map(outcomeOf));
+  });
+});

@@ -1,0 +1,67 @@
+import type { Millis } from '../../core/values/millis.ts';
+import type { TalosNode } from '../node/talos-node.ts';
+import { inSync } from '../time/machine-time.ts';
+import { pace } from '../time/pace.ts';
+import { stillOnAfter } from '../time/still-on.ts';
+import { knownEtcd } from './reach-etcd.ts';
+
+/**
+ * The etcd service of a control plane: `Preparing` until this node is bootstrapped or
+ * finds a cluster to join, then a learner, then a member with a vote. Ends with the signal.
+ */
+export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
+  const { clock, random, fabric } = node.host;
+  const install = node.systemDisk?.install;
+  const ca = node.config?.cluster.etcdCa?.crt;
+  if (install === undefined || ca === undefined) return;
+  const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
+
+  const ownId = () => install.etcd?.memberId;
+
+  if (!node.host.time.isInSync) {
+    node.setService('etcd', 'Waiting', 'Waiting for time sync');
+    if (!(await inSync(node.host, signal))) return;
+  }
+  node.setService('etcd', 'Preparing', 'Running pre state', false);
+  while (install.etcd === undefined) {
+    // It asks the cluster to be let in, and finds it as every other call does.
+    const cluster = knownEtcd(node) === undefined ? undefined : fabric.etcd.joinable(ca);
+    const member = cluster?.addLearner(node.hostname, node.address);
+    if (cluster !== undefined && member !== undefined) install.etcd = { clusterId: cluster.id, memberId: member.id };
+    else if (!(await stillOn(pace.lookAgain))) return;
+  }
+  const { clusterId, memberId } = install.etcd;
+  const cluster = fabric.etcd.byId(clusterId);
+  const member = cluster?.members.get(memberId);
+  if (cluster === undefined || member === undefined) {
+    node.setService('etcd', 'Failed', 'the member has been permanently removed from the cluster', false);
+    return;
+  }
+  if (install.etcd.isDamaged) {
+    node.setService('etcd', 'Waiting', 'Error running Containerd(etcd), going to restart forever', false);
+    return;
+  }
+  node.setService('etcd', 'Starting', 'Starting etcd', false);
+  if (!(await stillOn(pace.startEtcd))) return;
+  try {
+    member.isUp = true;
+    member.isNamed = true;
+    node.change({ etcdMemberId: memberId });
+    while (member.isLearner && (await stillOn(pace.promoteLearner))) cluster.promote(memberId);
+    let wasHealthy: boolean | undefined;
+    let ledAt = clock.monotonic();
+    do {
+      // It was told to leave its cluster: etcd is stopped and its data is gone.
+      if (ownId() !== memberId) return;
+      if (cluster.hasQuorum && cluster.members.has(memberId)) ledAt = clock.monotonic();
+      const isHealthy = clock.monotonic() - ledAt < pace.noticeLostQuorum;
+      if (isHealthy !== wasHealthy) {
+        const message = isHealthy ? 'Health check successful' : 'Health check failed: context deadline exceeded';
+        node.setService('etcd', 'Running', message, isHealthy);
+      }
+      wasHealthy = isHealthy;
+    } while (await stillOn(pace.lookAgain));
+  } finally {
+    member.isUp = false;
+  }
+}

@@ -1,0 +1,97 @@
+import type { Clock } from '../../core/ports.ts';
+import type { ClusterConfig, NodeConfig } from '../config/node-config.ts';
+import { isSameCertificate, issueLeaf } from '../sim-pki.ts';
+import { serveKube } from './kube-server.ts';
+import { KubeStore } from './objects/kube-store.ts';
+
+const apiServerPort = 6443;
+
+export interface ApiServer {
+  readonly names: readonly string[];
+  readonly version: string;
+}
+
+export interface Listener {
+  close(): Promise<void>;
+  /** Its socket closes. Kubelets, which have KubePrism, go on. */
+  deafen(): Promise<void>;
+}
+
+/** One Kubernetes: the state, and the addresses on which API servers serve it now. */
+export class KubernetesPlane {
+  readonly store: KubeStore;
+  /** No API server stays up, as when their certificates have expired; what they know is in etcd. */
+  isDown = false;
+  readonly #cluster: ClusterConfig;
+  readonly #clock: Clock;
+  readonly #served = new Map<string, ClusterConfig>();
+  #isVipHeld = false;
+
+  constructor(cluster: ClusterConfig, clock: Clock, signal: AbortSignal) {
+    this.#cluster = cluster;
+    this.#clock = clock;
+    this.store = new KubeStore({ clock, signal });
+  }
+
+  /** An API server answers somewhere. */
+  get isServed(): boolean {
+    return this.#served.size > 0;
+  }
+
+  /** Whether the endpoint of that config answers, with this CA and for that bootstrap token. */
+  admits({ cluster }: NodeConfig): boolean {
+    const server = this.#served.get(
+      `${cluster.endpoint.hostname}:${cluster.endpoint.port === '' ? 443 : cluster.endpoint.port}`,
+    );
+    const trusts = (one: ClusterConfig, other: ClusterConfig) =>
+      one.trusted.some((crt) => isSameCertificate(crt, other.ca.crt));
+    return (
+      server !== undefined &&
+      cluster.token === this.#cluster.token &&
+      trusts(server, cluster) &&
+      trusts(cluster, server)
+    );
+  }
+
+  /** Takes the shared address when nobody has it; it is free again when the returned listener is closed. */
+  async takeVip(config: NodeConfig, as: ApiServer): Promise<Listener | undefined> {
+    if (config.vip === undefined || this.#isVipHeld) return undefined;
+    this.#isVipHeld = true;
+    const server = await this.serve(config, config.vip, as);
+    return {
+      ...server,
+      close: async () => {
+        await server.close();
+        this.#isVipHeld = false;
+      },
+    };
+  }
+
+  /** An API server on this address, with a certificate of the cluster's CA for its names. */
+  async serve({ cluster }: NodeConfig, address: string, { names, version }: ApiServer): Promise<Listener> {
+    const { cert, key } = await issueLeaf(
+      { cert: cluster.ca.crt, key: cluster.ca.key ?? '' },
+      { subject: { CN: 'kube-apiserver', O: 'kube-master' }, usage: 'server', names, hours: 8760 },
+      this.#clock,
+    );
+    const server = await serveKube(this.store, {
+      address,
+      port: apiServerPort,
+      clientCaPem: cluster.trusted.join('\n'),
+      certPem: cert,
+      keyPem: key,
+      version,
+    });
+    const endpoint = `${address}:${apiServerPort}`;
+    this.#served.set(endpoint, cluster);
+    let closed: Promise<void> | undefined;
+    const deafen = () => (closed ??= server.close());
+    return {
+      deafen,
+      close: async () => {
+        this.#served.delete(endpoint);
+        await deafen();
+      },
+    };
+  }
+}

@@ -1,0 +1,91 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parse } from 'yaml';
+import { dig, digList, digText, type KubeObject } from '../../../cluster/kube/kube-object.ts';
+import type { KubeStore } from '../objects/kube-store.ts';
+import type { Outcome } from './flux-reconcile.ts';
+
+/** Groups of the kinds that the chart of a component defines. No chart is fetched or rendered here. */
+const definedBy: Readonly<Record<string, string>> = {
+  'cert-manager': 'cert-manager.io',
+  linstor: 'piraeus.io',
+  metallb: 'metallb.io',
+  'snapshot-controller': 'snapshot.storage.k8s.io',
+};
+
+/** The conditions by which objects say that their operator has done its work. */
+const doneBy: readonly (readonly [apiVersion: string, kind: string, condition: string])[] = [
+  ['cert-manager.io/v1', 'ClusterIssuer', 'Ready'],
+  ['piraeus.io/v1', 'LinstorCluster', 'Available'],
+];
+
+/**
+ * Whether a release can be installed, in the words of helm-controller 1.6: its source is ready, and its namespace is there, which
+ * nobody else makes.
+ */
+export function installRelease(release: KubeObject, store: KubeStore): Outcome {
+  const of = (...path: string[]) => digText(release, 'spec', ...path) ?? '';
+  const failed = (reason: string, message: string): Outcome => ({
+    ready: false,
+    status: {},
+    conditions: [{ type: 'Ready', status: 'False', reason, message }],
+  });
+  const reference = dig(release, 'spec', 'chartRef') ?? dig(release, 'spec', 'chart', 'spec', 'sourceRef');
+  const [kind, name] = [digText(reference, 'kind') ?? '', digText(reference, 'name') ?? ''];
+  const { namespace } = release.metadata;
+  const source = store.find('source.toolkit.fluxcd.io/v1', kind, name, namespace);
+  if (digText(source, 'status', 'artifact', 'revision') === undefined) {
+    return failed('SourceNotReady', `${kind} '${namespace ?? ''}/${name}' is not ready`);
+  }
+  const target = of('targetNamespace');
+  if (store.find('v1', 'Namespace', target) === undefined) {
+    const why = `failed to create: namespaces "${target}" not found`;
+    return failed('InstallFailed', `Helm install failed for release ${target}/${of('releaseName')}: ${why}`);
+  }
+  const message = `Helm install succeeded for release ${target}/${of('releaseName')}.v1`;
+  const conditions = ['Ready', 'Released'].map((type) => ({
+    ...{ type, status: 'True' as const },
+    ...{ reason: 'InstallSucceeded', message },
+  }));
+  const doing = { reason: 'Progressing', message: "Running 'install' action" };
+  return {
+    ready: true,
+    status: {},
+    conditions,
+    onTheWay: [
+      { type: 'Reconciling', status: 'True', ...doing },
+      { type: 'Ready', status: 'Unknown', ...doing },
+    ],
+  };
+}
+
+/** What releases that are installed bring with them: definitions, and operators that do at once what they are for. */
+export function runReleased(store: KubeStore): void {
+  const releases = store.all('helm.toolkit.fluxcd.io/v2', 'HelmRelease').filter((one) => says(one, 'Released'));
+  for (const definition of releases.flatMap(({ metadata }) => definitionsOf(metadata.name))) {
+    const { apiVersion, kind, metadata } = definition;
+    if (store.find(apiVersion, kind, metadata.name) === undefined) store.put(definition, 'helm');
+  }
+  for (const [apiVersion, kind, type] of doneBy) {
+    for (const object of store.all(apiVersion, kind).filter((one) => !says(one, type))) {
+      store.put(
+        { ...object, status: { conditions: [{ type, status: 'True', reason: type, message: '' }] } },
+        'operator',
+      );
+    }
+  }
+}
+
+const says = (object: KubeObject, type: string) =>
+  digList(object, 'status', 'conditions').some((one) => dig(one, 'type') === type && dig(one, 'status') === 'True');
+
+let read: readonly KubeObject[] | undefined;
+
+/** The real definitions that the chart of a component brings, of the kinds that we make objects of. */
+function definitionsOf(component: string): readonly KubeObject[] {
+  const group = definedBy[component];
+  if (group === undefined) return [];
+  const folder = resolve('test/catalog/definitions');
+  read ??= readdirSync(folder).map((name) => parse(readFileSync(resolve(folder, name), 'utf8')) as KubeObject);
+  return read.filter((one) => digText(one, 'spec', 'group') === group);
+}

@@ -1,0 +1,24 @@
+import { dig } from '../../cluster/kube/kube-object.ts';
+import { KubeError } from './objects/kube-status.ts';
+import type { KubeStore } from './objects/kube-store.ts';
+import type { ServiceAnswer } from './pods/workloads.ts';
+
+/**
+ * What the program behind a Service answers. To a GET that may be in the ConfigMap of its name, under the path with dots for slashes;
+ * otherwise the program of that name answers. `undefined` when the request is not for a program.
+ */
+export function answerOfService(
+  store: KubeStore,
+  { method, body }: { readonly method: string; readonly body: string },
+  parts: readonly string[],
+): ServiceAnswer | undefined {
+  const [, , , namespace, services, port, proxy, ...path] = parts;
+  if (services !== 'services' || proxy !== 'proxy') return undefined;
+  const name = port?.split(':')[1] ?? '';
+  const said = dig(store.find('v1', 'ConfigMap', name, namespace), 'data', path.join('.'));
+  if (method === 'GET' && typeof said === 'string') return { status: 200, answer: JSON.parse(said) as object };
+  const isThere = store.find('v1', 'Service', name, namespace) !== undefined;
+  const answer = isThere ? store.workloads.programs.get(name)?.(method, path.join('/'), body) : undefined;
+  if (answer === undefined) throw new KubeError(503, 'ServiceUnavailable', 'no endpoints available for service');
+  return answer;
+}

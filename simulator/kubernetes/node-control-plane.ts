@@ -1,0 +1,112 @@
+import type { KubeObject } from '../../cluster/kube/kube-object.ts';
+import type { Millis } from '../../core/values/millis.ts';
+import type { NodeConfig } from '../config/node-config.ts';
+import type { TalosNode } from '../node/talos-node.ts';
+import { pace } from '../time/pace.ts';
+import { stillOnAfter } from '../time/still-on.ts';
+import type { Listener } from './cluster-kubernetes.ts';
+import { talosManifests } from './talos-manifests.ts';
+
+/**
+ * The static pods of a control plane: once its etcd has a vote, an API server on its own address, and on the shared one
+ * while no other control plane has it. An API server whose etcd loses its quorum goes on answering here. A pod whose image
+ * changes in the config ends, and starts again from the new one; the others go on.
+ */
+export async function runControlPlane(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
+  const { clock, random, fabric } = node.host;
+  const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
+  while (node.services.get('etcd')?.healthy !== true) if (!(await stillOn(pace.lookAgain))) return;
+  const images = () => (node.config ?? config).staticPods;
+  const all = (isReady: boolean) => Object.fromEntries(Object.keys(images()).map((name) => [name, isReady]));
+  node.change({ staticPods: all(false) });
+  if (!(await stillOn(pace.startControlPlane))) return;
+  const cluster = fabric.etcd.byId(node.systemDisk?.install?.etcd?.clusterId ?? 0n);
+  if (cluster === undefined) return;
+
+  const plane = fabric.planeOn(cluster, config);
+  const { store } = plane;
+  const names = [
+    ...[node.address, node.hostname, ...(config.vip === undefined ? [] : [config.vip])],
+    ...config.cluster.apiServerCertSans,
+    ...['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'localhost', '127.0.0.1'],
+    config.cluster.endpoint.hostname,
+  ];
+  for (const object of Object.values(talosManifests(config)).flat()) {
+    const { apiVersion, kind, metadata } = object;
+    if (store.find(apiVersion, kind, metadata.name, metadata.namespace) === undefined)
+      store.apply(store.kind(apiVersion, kind), object, { manager: 'talos' });
+  }
+  let own: Listener | undefined;
+  let shared: Listener | undefined;
+  const close = async () => {
+    await Promise.all([own?.close(), shared?.close()]);
+    if (shared !== undefined) node.change({ heldVip: undefined });
+    own = undefined;
+    shared = undefined;
+  };
+  const running = { ...images() };
+  for (const [name, image] of Object.entries(running)) showPod(node, { name, image, isReady: true });
+  let serving = config;
+  try {
+    do {
+      if (node.config !== undefined && node.config.cluster.trusted.join() !== serving.cluster.trusted.join()) {
+        serving = node.config;
+        await close();
+        if (!(await stillOn(pace.startControlPlane))) return;
+      }
+      const changed = Object.entries(images()).find(([name, image]) => running[name as keyof typeof running] !== image);
+      if (changed !== undefined) {
+        const [name, image] = changed;
+        if (name === 'kube-apiserver') await close();
+        node.change({ staticPods: { ...all(true), [name]: false } });
+        showPod(node, { name, image, isReady: false });
+        if (!(await stillOn(pace.startControlPlane))) return;
+        Object.assign(running, { [name]: image });
+        showPod(node, { name, image, isReady: true });
+      }
+      if (plane.isDown) await close();
+      else {
+        const as = { names, version: tagOf(running['kube-apiserver']) };
+        own ??= await plane.serve(serving, node.address, as);
+        shared ??= await plane.takeVip(serving, as);
+        if (shared !== undefined && node.heldVip === undefined && !node.isDeafOnVip)
+          node.change({ heldVip: serving.vip });
+        if (node.isDeafOnVip) await shared?.deafen();
+      }
+      const staticPods = all(!plane.isDown);
+      if (JSON.stringify(node.staticPods) !== JSON.stringify(staticPods)) node.change({ staticPods });
+    } while (await stillOn(pace.lookAgain));
+  } finally {
+    await close();
+  }
+
+  /** The kubelet shows a static pod to the API; one with another spec is another pod. */
+  function showPod({ hostname }: TalosNode, pod: { name: string; image: string; isReady: boolean }): void {
+    const object = mirrorPod(hostname, pod);
+    const kind = store.kind('v1', 'Pod');
+    const { name, namespace } = object.metadata;
+    if (!pod.isReady && store.read(kind, namespace, name) !== undefined) store.delete(kind, namespace, name);
+    store.put(object, 'kubelet');
+  }
+}
+
+const tagOf = (image: string): string => image.split(':').at(-1) ?? '';
+
+const mirrorPod = (
+  node: string,
+  { name, image, isReady }: { name: string; image: string; isReady: boolean },
+): KubeObject => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: {
+    name: `${name}-${node}`,
+    namespace: 'kube-system',
+    labels: { 'k8s-app': name, tier: 'control-plane' },
+    annotations: { 'kubernetes.io/config.mirror': image },
+  },
+  spec: { nodeName: node, hostNetwork: true, containers: [{ name, image }] },
+  status: {
+    phase: isReady ? 'Running' : 'Pending',
+    conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }],
+  },
+});

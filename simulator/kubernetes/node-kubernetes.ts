@@ -1,0 +1,87 @@
+import { dig } from '../../cluster/kube/kube-object.ts';
+import type { Millis } from '../../core/values/millis.ts';
+import type { NodeConfig } from '../config/node-config.ts';
+import type { TalosNode } from '../node/talos-node.ts';
+import { inSync } from '../time/machine-time.ts';
+import { pace } from '../time/pace.ts';
+import { stillOnAfter } from '../time/still-on.ts';
+import type { KubernetesPlane } from './cluster-kubernetes.ts';
+import { isReady, nodeObject, withReadiness } from './node-object.ts';
+import { runPods } from './pods/run-pods.ts';
+
+/** The kubelet: waits for the cluster's endpoint, registers the node, and says when it is ready. */
+export async function runKubelet(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
+  const { clock, random, fabric } = node.host;
+  const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
+  if (!node.host.time.isInSync) {
+    node.setService('kubelet', 'Waiting', 'Waiting for time sync');
+    if (!(await inSync(node.host, signal))) return;
+  }
+  node.setService('kubelet', 'Preparing', 'Running pre state', false);
+  let plane = fabric.planeFor(config);
+  while (plane === undefined) {
+    if (!(await stillOn(pace.lookAgain))) return;
+    plane = fabric.planeFor(config);
+  }
+  node.knowsMembers = true;
+  if (!(await stillOn(pace.startKubelet))) return;
+  const { store } = plane;
+  const describe = () => nodeObject(node, node.config ?? config, clock.now());
+  const live = () => store.find('v1', 'Node', node.hostname);
+
+  const before = live();
+  store.put(before === undefined ? describe() : { ...before, status: describe()['status'] }, 'kubelet');
+  node.setService('kubelet', 'Running', 'Health check successful', true);
+  let version = config.kubernetesVersion;
+  let hasNetwork = false;
+  let renewedAt = -Infinity;
+  do {
+    if (clock.monotonic() - renewedAt >= pace.renewLease && plane.admits(node.config ?? config)) {
+      renewedAt = clock.monotonic();
+      const metadata = { name: node.hostname, namespace: 'kube-node-lease' };
+      store.put(
+        {
+          apiVersion: 'coordination.k8s.io/v1',
+          kind: 'Lease',
+          metadata,
+          spec: { renewTime: clock.now().toISOString() },
+        },
+        'kubelet',
+      );
+    }
+    const { kubernetesVersion } = node.config ?? config;
+    if (kubernetesVersion !== version) {
+      // Its pods go on. Its Node stays as it was: nobody misses a kubelet that soon.
+      node.setService('kubelet', 'Stopping', 'Sending SIGTERM to task kubelet', false);
+      if (!(await stillOn(pace.startKubelet))) break;
+      version = kubernetesVersion;
+      const old = live();
+      const status = { ...(old?.['status'] as object | undefined), nodeInfo: dig(describe(), 'status', 'nodeInfo') };
+      if (old !== undefined) store.put({ ...old, status }, 'kubelet');
+      node.setService('kubelet', 'Running', 'Health check successful', true);
+    }
+    if (!hasNetwork && isPodNetworkBrought(plane, node, config)) hasNetwork = await stillOn(pace.startPodNetwork);
+    const shown = live();
+    // A Node that somebody deleted comes back when its kubelet registers again.
+    if (shown === undefined) store.put(describe(), 'kubelet');
+    else if (hasNetwork && !isReady(shown)) store.put(withReadiness(shown, 'True', clock.now()), 'kubelet');
+    await runPods(node, store);
+  } while (await stillOn(pace.lookAgain));
+  const left = live();
+  if (left !== undefined) store.put(withReadiness(left, 'Unknown', clock.now()), 'kube-controller-manager');
+}
+
+/** Talos brings flannel itself; any other pod network is in what Flux applies. */
+function isPodNetworkBrought({ store }: KubernetesPlane, node: TalosNode, config: NodeConfig): boolean {
+  if (config.cluster.cni === 'flannel') return true;
+  if (!node.host.fluxBringsPodNetwork) return false;
+  const cilium = store.find('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'cilium', 'flux-system');
+  const applied = store.all('kustomize.toolkit.fluxcd.io/v1', 'Kustomization');
+  return [...applied, ...(cilium === undefined ? [] : [cilium])].some(isReady);
+}
+
+/** Talos' own view of its Node, as its conditions need it: one that is cordoned is as ready as others (MachineStatusController). */
+export function isReadyInKubernetes(node: TalosNode, config: NodeConfig): boolean {
+  const object = node.host.fabric.planeFor(node.config ?? config)?.store.find('v1', 'Node', node.hostname);
+  return object !== undefined && isReady(object);
+}

@@ -1,0 +1,144 @@
+import { connect } from 'node:net';
+import { nodeClock } from '../bin/adapters/host/node-clock.ts';
+import { nodeRandom } from '../bin/adapters/host/node-random.ts';
+import { millis } from '../core/values/millis.ts';
+import { createAdminKeys, renderMachineConfig, type TalosKeys } from '../talos/index.ts';
+import { ClusterFabric } from './cluster-fabric.ts';
+import { SimDisk } from './disk/sim-disk.ts';
+import { type LabWish, labMachines, labSecrets, labSpec } from './lab-scenario.fixture.ts';
+import { runTalos } from './node/sim-talos.ts';
+import type { BootFrom, LimitedFault, TalosHost } from './node/talos-host.ts';
+import type { TalosNode } from './node/talos-node.ts';
+import { seededRandom } from './seeded-random.ts';
+import { noCounts } from './statistics.ts';
+import { MachineTime } from './time/machine-time.ts';
+import { shareTime } from './time/shared-time.ts';
+
+/** One control plane without a rack, firmware or boot server: from its kernel on. */
+export interface LoneNode {
+  readonly address: string;
+  readonly keys: TalosKeys;
+  /** The boot that runs. */
+  readonly node: TalosNode;
+  readonly disks: SimDisk[];
+  /** A config for it. */
+  readonly config: string;
+  /** Happens so many times from now on. */
+  inflict(fault: LimitedFault, times: number): void;
+  /** Resolves with the next boot, when it has begun. */
+  nextBoot(): Promise<TalosNode>;
+  /** Off and on again: it starts from its disk. */
+  powerCycle(): Promise<void>;
+  /** Resolves when the API answers at this address, its own when left out. */
+  served(address?: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** The config without the setting that keeps etcd off the shared address. */
+export const etcdOnVip = (config: string): string => config.replace(/ +advertisedSubnets:\n(?: +- .*\n)+/, '');
+
+/** Resolves when its API answers. `net` is the second octet of its address, as for a lab. `isInstalled`: from a disk that holds a config. */
+export async function startLoneNode(wish: {
+  readonly net: number;
+  readonly talosVersion: string;
+  readonly isInstalled: boolean;
+  /** 50 when left out. */
+  readonly speed?: number;
+  readonly faults?: NonNullable<LabWish['faults']>;
+  /** Changes the text of its config. */
+  readonly patch?: (config: string) => string;
+}): Promise<LoneNode> {
+  const { talosVersion, isInstalled, speed = 50, patch = (text: string): string => text } = wish;
+  const [machine] = labMachines(wish);
+  if (machine === undefined) throw new RangeError('a lab has a control plane');
+  const spec = labSpec(wish, [machine]);
+  const [own] = spec.machines;
+  if (own === undefined) throw new RangeError('a rack file has a machine');
+  const secrets = await labSecrets();
+  const keys = await createAdminKeys(secrets, { clock: nodeClock, random: nodeRandom });
+  const disks = machine.disks.map((disk) => new SimDisk(disk));
+  const installDisk = { name: 'nvme0n1', path: '/dev/nvme0n1', sizeBytes: 480_000_000_000n, signatures: [] };
+  const config = patch(
+    renderMachineConfig({
+      ...{ spec, machine: own, secrets, link: 'eth0' },
+      installDisk: { ...installDisk, serial: 'cp-1-disk-0', transport: 'nvme', rotational: false, readOnly: false },
+    }),
+  );
+  if (isInstalled) disks[0]?.writeTalos(talosVersion, config);
+
+  const off = new AbortController();
+  const shared = shareTime({ speed });
+  const time = new MachineTime(
+    shared.clock,
+    machine.faults.find((fault) => fault.kind === 'clock-skew'),
+  );
+  const { clock } = time;
+  const random = seededRandom(`lone ${talosVersion}`);
+  const left = new Map<LimitedFault, number>();
+  let booted = Promise.withResolvers<TalosNode>();
+  let node: TalosNode | undefined;
+  const host: TalosHost = {
+    ...{ machine, disks, clock, time, random, prefixLength: 16, fluxBringsPodNetwork: false, counters: noCounts() },
+    fabric: new ClusterFabric({ clock, random, signal: off.signal, startControllers: () => undefined }),
+    lease: () => Promise.resolve(machine.leasedAddress),
+    console: () => undefined,
+    strikes(fault) {
+      const times = left.get(fault) ?? 0;
+      left.set(fault, times - 1);
+      return times > 0;
+    },
+  };
+  const onBoot = (started: TalosNode) => {
+    node = started;
+    booted.resolve(started);
+    booted = Promise.withResolvers();
+  };
+  const first = booted.promise;
+  let power = new AbortController();
+  const live = async (begin: BootFrom) => {
+    const { signal } = power;
+    let end = await runTalos(host, begin, signal, onBoot);
+    while (end !== 'off' && !signal.aborted) {
+      const isOnDisk = disks.some(({ install }) => install !== undefined);
+      end = await runTalos(host, isOnDisk ? (end === 'kexec' ? end : 'disk') : 'network', signal, onBoot);
+    }
+  };
+  let life = live(isInstalled ? 'kexec' : 'network');
+  await Promise.race([first, life]);
+  const address = isInstalled ? own.address : machine.leasedAddress;
+  const served = async (at = address) => {
+    while (!(await isServed(at)) && !off.signal.aborted) await nodeClock.sleep(millis(10));
+  };
+  await served();
+  return {
+    ...{ keys, disks, config, address },
+    get node() {
+      if (node === undefined) throw new Error('it never booted');
+      return node;
+    },
+    inflict: (fault, times) => void left.set(fault, times),
+    nextBoot: () => booted.promise,
+    served,
+    async powerCycle() {
+      power.abort();
+      await life;
+      power = new AbortController();
+      life = live('disk');
+    },
+    async close() {
+      power.abort();
+      off.abort();
+      await life;
+      await shared.close();
+    },
+  };
+}
+
+const isServed = (host: string) =>
+  new Promise<boolean>((resolve) => {
+    const socket = connect({ host, port: 50_000 }, () => {
+      socket.destroy();
+      resolve(true);
+    });
+    socket.once('error', () => resolve(false));
+  });

@@ -1,0 +1,128 @@
+import { Code } from '../../talos/gen/common/common_pb.ts';
+import { TaskEvent_Action as TaskAction, TaskEventSchema } from '../../talos/gen/machine/event_pb.ts';
+import { defaultInstaller, schematicOf, versionOf } from '../api/image-store.ts';
+import { phases, Sequence } from '../api/sequence.ts';
+import { listenConfigured, listenTalos } from '../api/talos-listener.ts';
+import type { NodeConfig } from '../config/node-config.ts';
+import { matchDisk } from '../disk/match-disk.ts';
+import { networkOf } from '../network/node-network.ts';
+import { fingerprintOf, maintenanceIdentity } from '../sim-pki.ts';
+import { pace } from '../time/pace.ts';
+import { aborted, stillOnAfter } from '../time/still-on.ts';
+import { runConfigured } from './configured-mode.ts';
+import type { BootEnd } from './talos-host.ts';
+import type { TalosNode } from './talos-node.ts';
+import { isSince } from './talos-release.ts';
+
+const task = 'runningMaintenance';
+
+/** Waits for a config on the leased address, for anybody who comes, and then installs. */
+export async function runMaintenance(node: TalosNode, initialize: Sequence, signal: AbortSignal): Promise<BootEnd> {
+  const { host } = node;
+  const { clock } = host;
+  const address = await host.lease(signal);
+  if (address === undefined || signal.aborted) return 'off';
+  node.change({ stage: 'maintenance', unmet: [], cidrs: [`${address}/${host.prefixLength}`] });
+  for (const id of ['machined', 'apid', 'udevd', 'containerd', 'syslogd']) {
+    node.setService(id, 'Running', 'Health check successful', true);
+  }
+  node.events.publish(TaskEventSchema, { task, action: TaskAction.START });
+  const newIdentity = async () => {
+    const identity = await maintenanceIdentity([node.address, node.hostname], clock);
+    const controller = 'runtime.MaintenanceServiceInformController';
+    node.say(
+      `server certificate issued {"component": "controller-runtime", "controller": "${controller}", "fingerprint": "${fingerprintOf(identity)}"}`,
+    );
+    return identity;
+  };
+  const listener = await listenTalos(node, { address: node.address, identity: await newIdentity() });
+  // A new key with each certificate: within one boot the fingerprint changes.
+  node.renewCertificate = async () => listener.renew(await newIdentity());
+  const config = await Promise.race([node.accepted, aborted(signal)]);
+  if (config !== undefined) {
+    node.events.publish(TaskEventSchema, { task, action: TaskAction.STOP });
+    initialize.end();
+    node.change({ stage: 'installing' });
+    await clock.sleep(pace.configTakeover, signal);
+  }
+  await listener.close();
+  return config === undefined ? 'off' : install(node, config, signal);
+}
+
+/**
+ * The install sequence. The config is in memory only until the disk is written, so that a failure ends in maintenance
+ * mode again. From Talos 1.13 on a control plane answers meanwhile, on its new address and to holders of the keys.
+ */
+async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<BootEnd> {
+  const { host } = node;
+  const { clock, random } = host;
+  const named = networkOf(config, host);
+  node.change({ isConfigured: true, config, cidrs: named.length > 0 ? named : node.cidrs });
+  const answersMeanwhile = config.type === 'controlplane' && isSince(node.version, 13);
+  const listener = answersMeanwhile ? await listenConfigured(node, config) : undefined;
+  const sequence = new Sequence(node.events, 'install');
+  /** A fatal error: Talos says why, waits, and resets the machine. The log is gone with this boot. */
+  const fail = async (reason: string): Promise<BootEnd> => {
+    node.say(`task install (1/1): failed: ${reason}`);
+    node.say('install sequence: failed');
+    sequence.fail({ code: Code.FATAL, message: reason });
+    return (await stillOnAfter(pace.panicReboot, clock, signal)) ? 'reset' : 'off';
+  };
+  try {
+    if (node.meta !== undefined) {
+      node.say('install sequence: 0 phase(s)');
+      sequence.end();
+      await listener?.close();
+      return await bootInstalled(node, config, signal);
+    }
+    sequence.go(phases.install);
+    // Without an install disk a machine of 1.14 waits for LifecycleService.Install.
+    if (config.install === undefined) {
+      await aborted(signal);
+      return 'off';
+    }
+    const image = config.install.image ?? defaultInstaller(node.version);
+    node.say(`pulling image ${image}: starting...`);
+    if (!(await stillOnAfter(random.around(pace.pullInstaller), clock, signal))) return 'off';
+    const version = versionOf(image);
+    if (version === undefined || host.strikes('install-fails'))
+      return await fail(`failed to pull image "${image}": not found`);
+    const target = matchDisk(config.install.disk, host.disks);
+    if (target === undefined) return await fail('no disk matches the install disk selector');
+    node.say(`installing Talos to ${target.hardware.path}`);
+    if (!(await stillOnAfter(random.around(pace.writeDisk), clock, signal))) return 'off';
+    if (host.strikes('installer-fails')) {
+      target.breakOffInstall(version);
+      node.meta = target.install?.meta;
+      return await fail('task "upgrade" failed: exit code 1');
+    }
+    const isKept = !host.strikes('back-in-maintenance') && !node.isOnTrial;
+    target.writeTalos(version, isKept ? config.text : undefined, schematicOf(image));
+    sequence.go(phases.installed);
+    node.change({ stage: 'rebooting' });
+    return (await stillOnAfter(random.around(pace.shutdown), clock, signal)) ? 'kexec' : 'off';
+  } finally {
+    await listener?.close();
+  }
+}
+
+/**
+ * Where Talos has found META it takes the machine for installed and writes no disk: it keeps the config and goes on to boot. When
+ * that partition was wiped since, there is no system disk, and the boot waits for one until somebody reboots the machine.
+ */
+async function bootInstalled(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<BootEnd> {
+  const install = node.systemDisk?.install;
+  node.change({ stage: 'booting' });
+  if (install === undefined) {
+    node.say('task diskSizeCheck (1/1): starting');
+    new Sequence(node.events, 'boot').go(phases.findDisk);
+    const listener = await listenConfigured(node, config);
+    const action = await Promise.race([node.action, aborted(signal)]);
+    const isOn = await stillOnAfter(node.host.random.around(pace.shutdown), node.host.clock, signal);
+    await listener?.close();
+    action?.finish?.();
+    return isOn && action !== undefined ? action.end : 'off';
+  }
+  install.config = config.text;
+  return runConfigured(node, config, signal);
+}

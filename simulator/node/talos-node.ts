@@ -1,0 +1,207 @@
+import { timestampFromDate } from '@bufbuild/protobuf/wkt';
+import type { Millis } from '../../core/values/millis.ts';
+import { Code } from '../../talos/gen/common/common_pb.ts';
+import {
+  MachineStatusEvent_MachineStage as MachineStage,
+  MachineStatusEventSchema,
+  SequenceEvent_Action as SequenceAction,
+  SequenceEventSchema,
+  ServiceStateEvent_Action as ServiceAction,
+  ServiceStateEventSchema,
+} from '../../talos/gen/machine/event_pb.ts';
+import type { PowerAction } from '../api/power-action.ts';
+import type { NodeConfig } from '../config/node-config.ts';
+import type { SimDisk } from '../disk/sim-disk.ts';
+import { resourcesOf } from '../resources/node-resources.ts';
+import { ResourceTable } from '../resources/resource-table.ts';
+import { pace } from '../time/pace.ts';
+import { LineLog } from './line-log.ts';
+import { NodeEvents } from './node-events.ts';
+import type { NodeFacts, NodeView, ServiceState, Stage, TalosHost } from './talos-host.ts';
+
+/** One boot of Talos: what it knows and shows from the start of the kernel to the next reboot. */
+export class TalosNode implements NodeView {
+  readonly host: TalosHost;
+  readonly version: string;
+  readonly resources: ResourceTable;
+  readonly services = new Map<string, ServiceState>();
+  isConfigured = false;
+  stage: Stage = 'booting';
+  config: NodeConfig | undefined;
+  cidrs: readonly string[] = [];
+  unmet: NodeFacts['unmet'] = [
+    { name: 'time', reason: "resource TimeStatuses.v1alpha1.talos.dev(runtime/node@undefined) doesn't exist" },
+    { name: 'network', reason: 'waiting on: address, connectivity, etc-files, hostname' },
+    { name: 'services', reason: 'apid not running, machined not running, kubelet not running' },
+  ];
+  etcdMemberId: bigint | undefined;
+  /** Logical volumes, as the device mapper names them. */
+  readonly mappedDevices: string[] = [];
+  heldVip: string | undefined;
+  /** Nothing from outside reaches it at the shared address, until the reboot. */
+  isDeafOnVip = false;
+  isEtcdCutOff = false;
+  staticPods: NodeFacts['staticPods'] = {};
+  /** New with each boot. */
+  readonly bootId: string;
+  readonly events: NodeEvents;
+  readonly kernelLog = new LineLog();
+  readonly logs = new Map<string, LineLog>();
+  /** References by containerd instance. */
+  readonly images = new Map<string, string>();
+  /** In maintenance mode a config may be given in a way that leaves no trace on the disk. */
+  isOnTrial = false;
+  /** Boot entry that it was started from; `undefined` when it came over the network. */
+  readonly bootedEntry: string | undefined;
+  /**
+   * The META partition as this boot knows it: what is on it by key. Once Talos has found it, it is there until the reboot,
+   * whatever happens to the disk.
+   */
+  meta: ReadonlyMap<number, Uint8Array> | undefined;
+  /** The Kubernetes API has told it where etcd is; it knows that until the reboot. */
+  knowsMembers = false;
+  /** The config that was written to the disk in this boot. */
+  kept: string | undefined;
+  /** A config is in use that goes back to another one; aborting it leaves all as it is. */
+  trial: { readonly before: NodeConfig; readonly timer: AbortController } | undefined;
+  /** A config was taken that waits for the reboot. */
+  isRebootDue = false;
+  /** What it does twice a day, and whenever its address changes or its clock jumps. */
+  renewCertificate: () => Promise<void> = () => Promise.resolve();
+  readonly #accepted = Promise.withResolvers<NodeConfig>();
+  readonly #action = Promise.withResolvers<PowerAction>();
+  readonly #startedAt: Millis;
+  #linkChange = Promise.withResolvers<undefined>();
+  #isHeld = false;
+  #told = '';
+
+  constructor(host: TalosHost, version: string, bootedEntry: string | undefined) {
+    this.host = host;
+    this.#startedAt = host.clock.monotonic();
+    this.version = version;
+    this.bootedEntry = bootedEntry;
+    this.meta = this.systemDisk?.install?.meta;
+    this.resources = new ResourceTable(host.clock);
+    this.events = new NodeEvents(host);
+    this.bootId = this.events.newActor();
+    this.say(`Linux version (simulated), Talos ${version}`);
+    this.change({});
+  }
+
+  get hostname(): string {
+    return this.config?.hostname ?? `talos-${this.host.machine.mac.slice(9).replaceAll(':', '')}`;
+  }
+
+  /** Its first address, without the prefix length. */
+  get address(): string {
+    return this.cidrs[0]?.split('/')[0] ?? this.host.machine.leasedAddress;
+  }
+
+  get systemDisk(): SimDisk | undefined {
+    return this.host.disks.find((disk) => disk.install !== undefined);
+  }
+
+  /** What Talos does with each change of META: it writes all that it knows, over whatever an installer has put there. */
+  writeMeta(change: (meta: Map<number, Uint8Array>) => void): void {
+    const meta = new Map(this.meta);
+    change(meta);
+    const install = this.systemDisk?.install;
+    if (install !== undefined) install.meta = meta;
+    this.meta = meta;
+    this.change({});
+  }
+
+  /** Resolves when a config was given to it in maintenance mode. */
+  get accepted(): Promise<NodeConfig> {
+    return this.#accepted.promise;
+  }
+
+  /** Resolves when something that takes the node down was asked for and taken on. */
+  get action(): Promise<PowerAction> {
+    return this.#action.promise;
+  }
+
+  accept(config: NodeConfig): void {
+    this.#accepted.resolve(config);
+  }
+
+  /**
+   * Takes the action on. When another one holds the node only an event says that this one will not run; each takes over from
+   * a boot that is not complete, a shutdown because its call asks for that (`WithTakeover` in v1alpha1_server.go of Talos v1.14.1).
+   */
+  act(action: PowerAction): void {
+    if (!this.#isHeld) {
+      this.#isHeld = true;
+      this.#action.resolve(action);
+      return;
+    }
+    const { sequence, actorId } = action;
+    const error = { code: Code.LOCKED, message: 'locked' };
+    void this.host.clock
+      .sleep(pace.lockWait)
+      .then(() => this.events.publish(SequenceEventSchema, { sequence, action: SequenceAction.NOOP, error }, actorId));
+  }
+
+  /** A line of the kernel log, where Talos writes too, and of the console. */
+  say(text: string): void {
+    const { clock } = this.host;
+    this.kernelLog.write(`user: warning: [${clock.now().toISOString()}]: [talos] ${text}`);
+    const uptime = (clock.monotonic() - this.#startedAt) / 1000;
+    this.host.console(`[${uptime.toFixed(6).padStart(12)}] [talos] ${text}`);
+  }
+
+  /** Whether the config in use takes its one link down. */
+  get isCutOff(): boolean {
+    return this.config?.linksDown.includes(this.host.machine.link) === true;
+  }
+
+  /** Resolves when that is otherwise than now. */
+  get linkChanged(): Promise<undefined> {
+    return this.#linkChange.promise;
+  }
+
+  /** Every change of what the node is goes through here, so that those who watch see it. */
+  change(facts: Partial<NodeFacts>): void {
+    const wasCutOff = this.isCutOff;
+    Object.assign(this, facts);
+    if (this.isCutOff !== wasCutOff) {
+      this.#linkChange.resolve(undefined);
+      this.#linkChange = Promise.withResolvers();
+    }
+    this.resources.show(resourcesOf(this));
+    const { stage, unmet } = this;
+    const now = JSON.stringify([stage, unmet]);
+    if (now === this.#told) return;
+    this.#told = now;
+    this.events.publish(MachineStatusEventSchema, {
+      stage: MachineStage[stage.toUpperCase().replace(' ', '_') as keyof typeof MachineStage],
+      status: { ready: unmet.length === 0, unmetConditions: unmet.map((condition) => ({ ...condition })) },
+    });
+    this.say(`machine is ${stage}${unmet.map(({ reason }) => `, ${reason}`).join('')}`);
+  }
+
+  setService(id: string, state: string, message: string, healthy?: boolean): void {
+    const since = this.host.clock.now();
+    this.services.set(id, { id, state, message, healthy, since });
+    this.logOf(id).write(`${since.toISOString()} ${state}: ${message}`);
+    this.say(`service[${id}](${state}): ${message}`);
+    this.events.publish(ServiceStateEventSchema, {
+      service: id,
+      action: ServiceAction[state.toUpperCase() as keyof typeof ServiceAction],
+      message,
+      health: {
+        unknown: healthy === undefined,
+        healthy: healthy === true,
+        lastMessage: '',
+        lastChange: timestampFromDate(since),
+      },
+    });
+    this.change({});
+  }
+
+  logOf(service: string): LineLog {
+    const log = this.logs.get(service) ?? new LineLog();
+    this.logs.set(service, log);
+    return log;
+  }
+}

@@ -1,0 +1,171 @@
+import type { Clock } from '../core/ports.ts';
+import { showBootMenu } from './bmc/boot-menu.ts';
+import { serialConsole } from './bmc/serial-console.ts';
+import type { ClusterFabric } from './cluster-fabric.ts';
+import { SimDisk } from './disk/sim-disk.ts';
+import { plugIn } from './network/lan-relay.ts';
+import { bootFromNetwork, type FirmwareWorld } from './network/sim-firmware.ts';
+import { leaseAddress } from './network/talos-dhcp.ts';
+import { ailments, type SimAilment } from './node/ailments.ts';
+import { runTalos } from './node/sim-talos.ts';
+import { type LimitedFault, limitedFaults, type TalosHost } from './node/talos-host.ts';
+import type { TalosNode } from './node/talos-node.ts';
+import { bmcAddressOf, type MachineFault, type MachineScenario, type RackScenario } from './scenario.ts';
+import { seededRandom } from './seeded-random.ts';
+import { type MachineStatistics, noCounts } from './statistics.ts';
+import { MachineTime } from './time/machine-time.ts';
+import { pace } from './time/pace.ts';
+import { scaledClock } from './time/scaled-clock.ts';
+import { aborted, stillOnAfter } from './time/still-on.ts';
+
+interface RackOfMachine {
+  readonly scenario: RackScenario;
+  readonly clock: Clock;
+  /** For waits on the boot server, which lives at its own pace. */
+  readonly patientClock: Clock;
+  readonly fabric: ClusterFabric;
+}
+
+/** One machine of the rack: power, firmware, disks, and the Talos that runs on it. Its disks outlive its power. */
+export class SimMachine {
+  readonly scenario: MachineScenario;
+  readonly disks: SimDisk[];
+  readonly #counters = noCounts();
+  readonly #rack: RackOfMachine;
+  readonly #host: TalosHost;
+  #node: TalosNode | undefined;
+  #power: { readonly off: AbortController; readonly life: Promise<unknown> } | undefined;
+
+  constructor(scenario: MachineScenario, rack: RackOfMachine) {
+    this.scenario = scenario;
+    this.disks = scenario.disks.map((disk) => new SimDisk(disk));
+    this.#rack = rack;
+    this.#host = this.#asHost();
+  }
+
+  get statistics(): MachineStatistics {
+    const wipes = this.disks.map(({ hardware, wipes }) => [hardware.serial ?? hardware.path, wipes] as const);
+    const upgrades = this.disks.flatMap(({ install }) => install?.boot.written ?? []);
+    return { ...this.#counters, wipes: new Map(wipes), upgrades };
+  }
+
+  get isOn(): boolean {
+    return this.#power !== undefined;
+  }
+
+  /** As its management controller is told; its firmware tries the network first anyway. */
+  netbootOnce(): void {
+    this.#counters.networkOverrides += 1;
+  }
+
+  powerOn(onCrash: (reason: unknown) => void): void {
+    if (this.#power !== undefined) return;
+    const off = new AbortController();
+    this.#counters.powerOns += 1;
+    const life = this.#fault('dead') === undefined ? this.#live(off.signal).catch(onCrash) : aborted(off.signal);
+    const power = { off, life };
+    this.#power = power;
+    // A machine that was shut down can be switched on again.
+    void life.then(() => {
+      if (this.#power === power) this.#power = undefined;
+    });
+  }
+
+  /** Resolves when everything that ran on it has ended and its sockets are closed. */
+  async powerOff(): Promise<void> {
+    const power = this.#power;
+    power?.off.abort();
+    await power?.life;
+    this.#power = undefined;
+  }
+
+  /** It stands still with its power on, as a board does whose kernel has died. */
+  async hang(): Promise<void> {
+    await this.powerOff();
+    const off = new AbortController();
+    this.#power = { off, life: aborted(off.signal) };
+  }
+
+  ail(ailment: SimAilment): void {
+    if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
+    ailments[ailment](this.#node);
+  }
+
+  /** Boot order: network, then the disk, then from the beginning. */
+  async #live(signal: AbortSignal): Promise<void> {
+    const host = this.#host;
+    const world = this.#worldFor(host, signal);
+    const onBoot = (node: TalosNode) => {
+      this.#node = node;
+    };
+    while (await stillOnAfter(host.random.around(pace.powerOnSelfTest), host.clock, signal)) {
+      const isFetched = await bootFromNetwork(world);
+      if (isFetched) this.#counters.networkBoots += 1;
+      else if (!this.disks.some((disk) => disk.install !== undefined && disk.isBootable)) continue;
+      else await this.#showMenu(signal);
+      let end = await runTalos(host, isFetched ? 'network' : 'disk', signal, onBoot);
+      while (end === 'kexec') end = await runTalos(host, 'kexec', signal, onBoot);
+      if (end === 'off') return;
+    }
+  }
+
+  /** Only where somebody could see it, and has a choice. */
+  async #showMenu(signal: AbortSignal): Promise<void> {
+    const { bmc } = this.#rack.scenario;
+    const boot = this.disks.find(({ install }) => install !== undefined)?.install?.boot;
+    if (bmc !== undefined && boot !== undefined && boot.files.size > 1)
+      await showBootMenu(boot, `${bmc.consoles}/${bmcAddressOf(this.scenario)}`, signal);
+  }
+
+  #asHost(): TalosHost {
+    const { scenario, clock, fabric } = this.#rack;
+    const random = seededRandom(`${scenario.seed}/${this.scenario.name}`);
+    const left = Object.fromEntries(limitedFaults.map((kind) => [kind, this.#fault(kind)?.times ?? 0])) as Record<
+      LimitedFault,
+      number
+    >;
+    const time = new MachineTime(this.#slowed(clock), this.#fault('clock-skew'));
+    const host: TalosHost = {
+      machine: this.scenario,
+      disks: this.disks,
+      prefixLength: scenario.lan.prefixLength,
+      fluxBringsPodNetwork: scenario.fluxBringsPodNetwork,
+      clock: time.clock,
+      time,
+      random,
+      fabric,
+      counters: this.#counters,
+      console: serialConsole(this.#rack.scenario, this.scenario),
+      lease: (signal) => leaseAddress(this.#worldFor(host, signal)),
+      strikes: (fault) => left[fault]-- > 0,
+    };
+    return host;
+  }
+
+  #worldFor(host: TalosHost, signal: AbortSignal): FirmwareWorld {
+    const patientClock = this.#slowed(this.#rack.patientClock);
+    const { machine, random, clock } = host;
+    return { machine, random, clock, patientClock, signal, plug: (onDhcp) => this.#plug(host, onDhcp) };
+  }
+
+  #slowed(clock: Clock): Clock {
+    return scaledClock(clock, 1 / (this.#fault('slow')?.factor ?? 1));
+  }
+
+  #plug({ random, machine }: TalosHost, onDhcp: Parameters<FirmwareWorld['plug']>[0]) {
+    const { bootServer, lan } = this.#rack.scenario;
+    const rate = this.#fault('lossy')?.rate ?? 0;
+    return plugIn({
+      mac: machine.mac,
+      leasedAddress: machine.leasedAddress,
+      lan,
+      bootServer,
+      loses: () => rate > 0 && random.fraction() < rate,
+      onDhcp,
+    });
+  }
+
+  #fault<Kind extends MachineFault['kind']>(kind: Kind) {
+    return this.scenario.faults.find((fault): fault is MachineFault & { kind: Kind } => fault.kind === kind);
+  }
+}
