@@ -1,6 +1,6 @@
 import type { Replica, StoragePool, StorageReading } from '../../cluster/index.ts';
-import { nodeTroubles, resourceTroubles } from '../disruption/volumes/resource-troubles.ts';
-import { worstFirst } from './worst-first.ts';
+import { nodeTroubles, resourceFindings } from '../disruption/volumes/resource-troubles.ts';
+import { type LineGroup, worstFirst } from './worst-first.ts';
 
 /** A node, a pool of one node, or one node's part of a volume. */
 export interface StorageLine {
@@ -30,18 +30,19 @@ export function storageReport(reading: StorageReading): readonly StorageLine[] {
   const { nodes, pools, replicas } = reading;
   return worstFirst<StorageLine>([
     ...[...Map.groupBy(replicas, ({ resource }) => resource).values()].map((all) => volumeLines(all, reading)),
-    ...pools.map((pool) => [poolLine(pool)]),
-    ...nodes.map(({ name, connection }) => [
-      { kind: 'node' as const, name, node: name, state: connection, troubles: nodeTroubles(name, nodes) },
-    ]),
+    ...pools.map((pool) => ({ lines: [poolLine(pool)] })),
+    ...nodes.map(({ name, connection }) => ({
+      lines: [{ kind: 'node' as const, name, node: name, state: connection, troubles: nodeTroubles(name, nodes) }],
+    })),
   ]);
 }
 
-function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): readonly StorageLine[] {
+function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): LineGroup<StorageLine> {
   const copies = replicas.filter(({ isDiskless }) => !isDiskless).length;
   const isAlone = copies < 2 && replicas.some(({ hasDrbd }) => hasDrbd);
-  const troubles = [...resourceTroubles(replicas, nodes), ...(isAlone ? ['DRBD has no second copy of it'] : [])];
-  return replicas.map((replica) => {
+  const findings = resourceFindings(replicas, nodes);
+  const troubles = [...findings.map(({ message }) => message), ...(isAlone ? ['DRBD has no second copy of it'] : [])];
+  const lines = replicas.map((replica): StorageLine => {
     const peers = replicas.filter((peer) => peer !== replica);
     return {
       ...{ kind: 'volume', name: replica.resource, node: replica.node, state: stateOf(replica) },
@@ -50,6 +51,7 @@ function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): r
       troubles,
     };
   });
+  return { lines, isStandAlone: findings.some(({ isStandAlone }) => isStandAlone) };
 }
 
 function stateOf({ hasDrbd, isDiskless, volumes }: Replica): string {

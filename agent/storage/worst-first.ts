@@ -5,27 +5,33 @@ interface Line {
   readonly troubles: readonly string[];
 }
 
-/** The lines of one volume, or the one of a pool or a node. */
-type Matter = readonly Line[];
+/** The report lines of one volume, pool or node. They are sorted as a unit. */
+export interface LineGroup<One extends Line = Line> {
+  readonly lines: readonly One[];
+  /** A DRBD connection of this volume is StandAlone. */
+  readonly isStandAlone?: boolean;
+}
 
-const isOf = (lines: Matter, kind: Line['kind']) => lines.some((line) => line.kind === kind);
+const hasKind = (lines: readonly Line[], kind: Line['kind']) => lines.some((line) => line.kind === kind);
 
-/** From data that nobody may reach, or that drift apart, down to what passes by itself. */
-const ranks: readonly ((lines: Matter) => boolean)[] = [
-  (lines) => isOf(lines, 'volume') && !lines.some(({ state }) => state === 'UpToDate'),
-  (lines) => lines.some(({ troubles }) => troubles.some((trouble) => trouble.endsWith('StandAlone'))),
-  (lines) => isOf(lines, 'pool') && lines.some(({ freeBytes }) => freeBytes !== undefined),
-  (lines) => isOf(lines, 'volume') && !lines.some(({ state }) => state.startsWith('SyncTarget')),
-  (lines) => !isOf(lines, 'volume'),
+/** Severities, highest first: from unavailable or diverging data down to problems that resolve by themselves. */
+const severities: readonly ((group: LineGroup) => boolean)[] = [
+  ({ lines }) => hasKind(lines, 'volume') && !lines.some(({ state }) => state === 'UpToDate'),
+  ({ isStandAlone = false }) => isStandAlone,
+  ({ lines }) => hasKind(lines, 'pool') && lines.some(({ freeBytes }) => freeBytes !== undefined),
+  ({ lines }) => hasKind(lines, 'volume') && !lines.some(({ state }) => state.startsWith('SyncTarget')),
+  ({ lines }) => !hasKind(lines, 'volume'),
   () => true,
 ];
 
-const rankOf = (lines: Matter) =>
-  lines.some(({ troubles }) => troubles.length > 0) ? ranks.findIndex((fits) => fits(lines)) : ranks.length;
+const rankOf = (group: LineGroup) =>
+  group.lines.some(({ troubles }) => troubles.length > 0)
+    ? severities.findIndex((matches) => matches(group))
+    : severities.length;
 
-/** What is in trouble by its weight, then all else in the order that it had. Pure. */
-export const worstFirst = <One extends Line>(matters: readonly (readonly One[])[]): readonly One[] =>
-  matters
-    .map((lines) => ({ lines, rank: rankOf(lines) }))
+/** Sorts groups with problems by severity. Healthy groups follow in their original order. */
+export const worstFirst = <One extends Line>(groups: readonly LineGroup<One>[]): readonly One[] =>
+  groups
+    .map((group) => ({ lines: group.lines, rank: rankOf(group) }))
     .toSorted((one, other) => one.rank - other.rank)
     .flatMap(({ lines }) => lines);

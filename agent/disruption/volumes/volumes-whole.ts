@@ -3,18 +3,20 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import { done, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { resourceTroubles } from './resource-troubles.ts';
+import { resourceFindings } from './resource-troubles.ts';
 
 function reasonNotWhole({ nodes, replicas }: StorageReading, back: string | undefined): string | undefined {
   if (nodes.length === 0) return 'LINSTOR tells of no node';
   const away = nodes.find(({ name, connection }) => name === back && connection !== 'ONLINE');
   if (away !== undefined) return `LINSTOR calls ${away.name} ${away.connection}`;
-  const troubles = [...Map.groupBy(replicas, (one) => one.resource)].flatMap(([resource, all]) =>
-    resourceTroubles(all, nodes).map((trouble) => `${resource}: ${trouble}`),
+  const findings = [...Map.groupBy(replicas, (one) => one.resource)].flatMap(([resource, all]) =>
+    resourceFindings(all, nodes).map((finding) => ({ ...finding, message: `${resource}: ${finding.message}` })),
   );
   // No waiting ends it, so it does not hide behind a copy that is being filled.
-  const alone = troubles.find((trouble) => trouble.endsWith('StandAlone'));
-  return alone === undefined ? troubles[0] : `${alone}; if it stays so, end this and run rackwright storage repair`;
+  const standAlone = findings.find(({ isStandAlone }) => isStandAlone);
+  return standAlone === undefined
+    ? findings[0]?.message
+    : `${standAlone.message}; if it stays so, end this and run rackwright storage repair`;
 }
 
 const wholeGate = (kube: UseKube, back: string | undefined): Gate => ({
