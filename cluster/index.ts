@@ -1,3 +1,4 @@
+export type { Replica } from '../core/storage/replica.ts';
 export type { Component } from './catalog/component.ts';
 export { flux } from './catalog/flux/flux.ts';
 export { fluxLacks } from './catalog/flux/flux-lacks.ts';
@@ -52,7 +53,7 @@ export { readLoneSnapshots } from './linstor/read-lone-snapshots.ts';
 export { readPaths } from './linstor/read-paths.ts';
 export { readStorage } from './linstor/read-storage.ts';
 export { readWishedCopies, type WishedCopies } from './linstor/read-wished-copies.ts';
-export type { Replica, StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
+export type { StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
 export { readLocalVolumes } from './openebs/read-local-volumes.ts';
 export { diffPlatform, type PlatformDifference } from './platform-diff/diff-platform.ts';
 export { chartsFolder, serviceCharts } from './services/chart/service-charts.ts';

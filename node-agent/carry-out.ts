@@ -1,9 +1,15 @@
+import type { EndsAnswer } from '../core/node-agent/drbd-ends.ts';
+import {
+  type DisksAnswer,
+  type Order,
+  order,
+  type PoolAnswer,
+  type SurveyAnswer,
+} from '../core/node-agent/protocol.ts';
 import { emptyDisks, lookAtDisks } from './emptying/empty-disks.ts';
 import { examineNode, type NodeHealth } from './health/examine-node.ts';
-import type { EndsAnswer } from './links/drbd-ends.ts';
 import { listenToDrbd, mendLink } from './links/mend-link.ts';
 import type { NodeWorld } from './node-world.ts';
-import { type DisksAnswer, type Order, order, type PoolAnswer, type SurveyAnswer } from './order.ts';
 import { arrangePool } from './pools/arrange-pool.ts';
 import { comparePool } from './pools/compare-pool.ts';
 import { makePool, surveyPool } from './pools/make-pool.ts';

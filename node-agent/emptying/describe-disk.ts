@@ -1,5 +1,5 @@
+import type { DiskName, HeldDisk } from '../../core/node-agent/protocol.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import type { DiskName, HeldDisk } from '../order.ts';
 import { takenApart } from '../reading/block-device.ts';
 import { zpoolsOf } from '../reading/parse-signatures.ts';
 import type { NodeReading } from '../reading/read-node.ts';

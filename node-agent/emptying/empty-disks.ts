@@ -1,6 +1,6 @@
+import type { DiskName, DisksAnswer } from '../../core/node-agent/protocol.ts';
 import { seconds } from '../../core/values/millis.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { DiskName, DisksAnswer } from '../order.ts';
 import { readDisk, readNode } from '../reading/read-node.ts';
 import { describeDisk } from './describe-disk.ts';
 import { findDisks } from './find-disks.ts';

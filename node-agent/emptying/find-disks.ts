@@ -1,4 +1,4 @@
-import type { DiskName } from '../order.ts';
+import type { DiskName } from '../../core/node-agent/protocol.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 
 export interface FoundDisk {

@@ -1,4 +1,4 @@
-import type { Replica } from '../../cluster/index.ts';
+import type { Replica } from '../../core/storage/replica.ts';
 import { seconds } from '../../core/values/millis.ts';
 import type { NodeWorld } from '../node-world.ts';
 import type { LogicalVolume } from '../reading/parse-lvm.ts';

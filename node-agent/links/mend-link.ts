@@ -1,10 +1,11 @@
+import type { DrbdEnd, EndsAnswer } from '../../core/node-agent/drbd-ends.ts';
+import { judgeLink } from '../../core/node-agent/judge-link.ts';
+import type { Link } from '../../core/node-agent/protocol.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { keepers } from '../keepers.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { Link } from '../order.ts';
 import { say } from '../reading/read-node.ts';
-import { type DrbdEnd, type EndsAnswer, parseDrbdEnds } from './drbd-ends.ts';
-import { judgeLink } from './judge-link.ts';
+import { parseDrbdEnds } from './parse-drbd-ends.ts';
 
 /** What DRBD says on this node now. Fault `node/unread`. */
 export const listenToDrbd = async (world: NodeWorld): Promise<EndsAnswer> => ({

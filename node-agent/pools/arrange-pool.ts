@@ -1,7 +1,7 @@
+import type { DiskName, NodePool, PoolAnswer } from '../../core/node-agent/protocol.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { keepers } from '../keepers.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { DiskName, NodePool, PoolAnswer } from '../order.ts';
 import { arrangeZpool } from '../zpools/arrange-zpool.ts';
 import { comparePool } from './compare-pool.ts';
 import { fillsItsGroup } from './judge-arrangement.ts';

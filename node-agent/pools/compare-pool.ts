@@ -1,6 +1,6 @@
+import type { DiskName, NodePool, PoolAnswer } from '../../core/node-agent/protocol.ts';
 import { findDisks } from '../emptying/find-disks.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { DiskName, NodePool, PoolAnswer } from '../order.ts';
 import { readNode } from '../reading/read-node.ts';
 import { compareZpool } from '../zpools/arrange-zpool.ts';
 import { judgeArrangement, poolDiskOf } from './judge-arrangement.ts';

@@ -1,4 +1,4 @@
-import type { NodePool, PoolDisk } from '../order.ts';
+import type { NodePool, PoolDisk } from '../../core/node-agent/protocol.ts';
 import { type BlockDevice, takenApart } from '../reading/block-device.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 

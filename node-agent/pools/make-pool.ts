@@ -1,7 +1,7 @@
+import type { DiskName, NodePool, SurveyAnswer } from '../../core/node-agent/protocol.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { findDisks } from '../emptying/find-disks.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { DiskName, NodePool, SurveyAnswer } from '../order.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import { readNode } from '../reading/read-node.ts';
 import { judgeArrangement } from './judge-arrangement.ts';

@@ -1,5 +1,6 @@
+import type { NodePool } from '../../core/node-agent/protocol.ts';
+import { vdevsOf } from '../../core/storage/vdevs.ts';
 import type { Command } from '../emptying/judge-emptying.ts';
-import type { NodePool } from '../order.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
 
@@ -15,10 +16,6 @@ export const beside = (process: number, command: readonly string[]): Command => 
 
 /** The tools of ZFS have to fit the module, so those of Talos' extension are taken. */
 export const zpool = (...args: string[]): Command => beside(1, ['/usr/local/sbin/zpool', ...args]);
-
-/** As `zpool create` is told of disks: `mirror a b mirror c d`. */
-export const vdevsOf = (paths: readonly string[], mirror = false): readonly string[] =>
-  paths.flatMap((path, at) => (mirror && at % 2 === 0 ? ['mirror', path] : [path]));
 
 const lvm = (program: string, ...args: string[]): Command => [program, '--config', lvmConfig, ...args];
 

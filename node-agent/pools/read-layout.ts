@@ -1,5 +1,5 @@
+import type { NodePool } from '../../core/node-agent/protocol.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { NodePool } from '../order.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
 import { type NodeReading, say } from '../reading/read-node.ts';
 import { askZpool } from '../zpools/read-zpool.ts';

@@ -1,4 +1,4 @@
-import type { Replica } from '../../cluster/index.ts';
+import type { Replica } from '../../core/storage/replica.ts';
 
 /** `drbdsetup` with these prints what `parseDrbdEvents` reads, whatever DRBD's version: 8.4 has no JSON. */
 export const drbdEventsArguments = ['events2', '--now', 'all'];

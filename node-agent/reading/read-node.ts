@@ -1,5 +1,5 @@
-import type { Replica } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
+import type { Replica } from '../../core/storage/replica.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { NodeWorld } from '../node-world.ts';
 import { type BlockDevice, takenApart } from './block-device.ts';

@@ -1,7 +1,7 @@
+import type { DiskName, NodePool, PoolAnswer } from '../../core/node-agent/protocol.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { findDisks } from '../emptying/find-disks.ts';
 import type { NodeWorld } from '../node-world.ts';
-import type { DiskName, NodePool, PoolAnswer } from '../order.ts';
 import { poolDiskOf } from '../pools/judge-arrangement.ts';
 import { zpool } from '../pools/pool-commands.ts';
 import { readLayout } from '../pools/read-layout.ts';

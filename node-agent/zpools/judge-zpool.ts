@@ -1,5 +1,5 @@
-import type { NodePool } from '../order.ts';
-import { vdevsOf } from '../pools/pool-commands.ts';
+import type { NodePool } from '../../core/node-agent/protocol.ts';
+import { vdevsOf } from '../../core/storage/vdevs.ts';
 import { type BlockDevice, takenApart } from '../reading/block-device.ts';
 import type { ZpoolLeaf } from './read-zpool.ts';
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { EndsAnswer } from '../../core/node-agent/drbd-ends.ts';
+import type { DisksAnswer } from '../../core/node-agent/protocol.ts';
 import type { NodeHealth } from '../../node-agent/health/examine-node.ts';
-import type { EndsAnswer } from '../../node-agent/links/drbd-ends.ts';
-import type { DisksAnswer } from '../../node-agent/order.ts';
 import { KernelGuest } from './kernel-guest.ts';
 
 /** What each disk is for. */

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { nodesAnswer, poolsAnswer, resourcesAnswer } from '../../cluster/linstor/linstor-answers.ts';
-import { type Replica, type StorageReading, storageReading } from '../../cluster/linstor/storage-reading.ts';
+import { type StorageReading, storageReading } from '../../cluster/linstor/storage-reading.ts';
+import type { Replica } from '../../core/storage/replica.ts';
 import { linstorExchange } from '../../simulator/recordings/linstor-exchange.ts';
 
 const linesOf = <Line>(file: string) =>

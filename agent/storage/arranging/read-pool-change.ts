@@ -1,4 +1,4 @@
-import type { PoolDisk } from '../../../node-agent/order.ts';
+import type { PoolDisk } from '../../../core/node-agent/protocol.ts';
 import { type DataDisk, type DiskLook } from '../disks/data-disks.ts';
 import { poolDisks } from '../disks/pool-disks.ts';
 import { diskNameOf } from '../disks/read-held-disks.ts';

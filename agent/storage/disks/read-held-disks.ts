@@ -1,6 +1,6 @@
+import type { DiskName, HeldDisk } from '../../../core/node-agent/protocol.ts';
 import { groupOf, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { DiskName, HeldDisk } from '../../../node-agent/order.ts';
 import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
 import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { type DataDisk, dataDisks } from './data-disks.ts';

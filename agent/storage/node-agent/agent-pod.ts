@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../cluster/index.ts';
-import type { Order } from '../../../node-agent/order.ts';
+import type { Order } from '../../../core/node-agent/protocol.ts';
 
 /**
  * The pod in which the node agent carries out one order on a node. Its name is that of the node, so that there is never a second one.

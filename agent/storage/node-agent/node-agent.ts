@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { runPod } from '../../../cluster/index.ts';
 import { defineFault } from '../../../core/fault.ts';
-import type { Clock } from '../../../core/ports.ts';
-import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { type EndsAnswer, endsAnswer } from '../../../node-agent/links/drbd-ends.ts';
+import { type EndsAnswer, endsAnswer } from '../../../core/node-agent/drbd-ends.ts';
 import {
   type DiskName,
   type DisksAnswer,
@@ -15,7 +13,9 @@ import {
   poolAnswer,
   type SurveyAnswer,
   surveyAnswer,
-} from '../../../node-agent/order.ts';
+} from '../../../core/node-agent/protocol.ts';
+import type { Clock } from '../../../core/ports.ts';
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { agentPod } from './agent-pod.ts';
 import { type NodeReport, nodeReport } from './node-report.ts';

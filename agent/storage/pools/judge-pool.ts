@@ -1,7 +1,7 @@
 import { type NodeDisks, providers } from '../../../cluster/index.ts';
 import type { Disk } from '../../../core/machines/machine.ts';
+import type { SurveyAnswer } from '../../../core/node-agent/protocol.ts';
 import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
-import type { SurveyAnswer } from '../../../node-agent/order.ts';
 import { nodeTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
 import type { MachineLook } from '../disks/look-at-disks.ts';

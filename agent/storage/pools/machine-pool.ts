@@ -1,6 +1,6 @@
+import type { NodePool } from '../../../core/node-agent/protocol.ts';
 import { forPool, groupOf, type PoolSpec, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { NodePool } from '../../../node-agent/order.ts';
 
 /** One pool of one machine. */
 export interface MachinePool {

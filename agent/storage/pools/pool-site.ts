@@ -1,5 +1,5 @@
 import { type LinstorOrder, linstorOrders, tellLinstor } from '../../../cluster/index.ts';
-import { vdevsOf } from '../../../node-agent/pools/pool-commands.ts';
+import { vdevsOf } from '../../../core/storage/vdevs.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
 import { diskLook } from '../disks/look-at-disks.ts';

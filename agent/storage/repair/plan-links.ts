@@ -1,6 +1,6 @@
-import type { DrbdEnd } from '../../../node-agent/links/drbd-ends.ts';
-import { judgeLink } from '../../../node-agent/links/judge-link.ts';
-import type { Link } from '../../../node-agent/order.ts';
+import type { DrbdEnd } from '../../../core/node-agent/drbd-ends.ts';
+import { judgeLink } from '../../../core/node-agent/judge-link.ts';
+import type { Link } from '../../../core/node-agent/protocol.ts';
 
 /** The ends of one volume by the name of their node. One that was not heard is missing. */
 export type Ends = ReadonlyMap<string, DrbdEnd>;

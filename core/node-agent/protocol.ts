@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { poolKind } from '../core/rack-spec/keys/storage.ts';
+import { poolKind } from '../rack-spec/keys/storage.ts';
 
 /** How a plan names a disk: never by a path, which a boot may give to another one. */
 const diskName = z.union([z.strictObject({ serial: z.string().min(1) }), z.strictObject({ wwid: z.string().min(1) })]);

@@ -1,5 +1,5 @@
-import type { Link } from '../order.ts';
 import type { DrbdEnd } from './drbd-ends.ts';
+import type { Link } from './protocol.ts';
 
 /** What forbids an order for a link, as far as its own node can see. Asked for the plan, and on the node again. Pure. */
 export function judgeLink({ role, peers }: DrbdEnd, { how, peers: named }: Link): readonly string[] {
