@@ -18,10 +18,10 @@ linstor.volumes.make('orders', 'data', ['n2', 'n3']);
 linstor.volumes.withoutDisk.set('orders n3', 'detached');
 const entry = spec.machines[0]!;
 const kube = <T>(use: (client: KubeClient) => T) => use(client);
-const site = { spec, clock, cluster: { kube }, claim: { step: { id: 'claim' } } };
+const deps = { spec, clock, cluster: { kube }, claim: { step: { id: 'claim' } } };
 const watch = { rack: () => ({ machines: new Map() }) };
 const rack = {
-  ...site,
+  ...deps,
   watch,
   options: { rackFile: { spec }, stateDirectory: '/state' },
   ports: { clock },
@@ -29,7 +29,7 @@ const rack = {
 
 it.each<[string, () => Plan | Promise<Plan>]>([
   ['a reboot', () => rebootPlan(rack, entry)],
-  ['a boot for settings', () => settingsPlan([{ entry, differences: [], isCordoned: true }], site as never)],
+  ['a boot for settings', () => settingsPlan([{ entry, differences: [], isCordoned: true }], deps as never)],
   ['a return to service', async () => (await proposeInService(rack, entry, {} as never)).plan()],
   ['rack on', () => rackOnPlan({ workers: [], controlPlanes: [{ entry, power: {} as never }], kube, clock }, true)],
 ])('%s does not end while a volume is not whole, also one without a part on the machine', async (_what, plan) => {

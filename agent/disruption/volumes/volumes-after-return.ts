@@ -26,11 +26,11 @@ export const volumesAfterReturn = (
     : [];
 
 /** The same after an install, for a machine that comes back to its copies. A new one may be just what a damaged volume waits for. */
-export const volumesAfterInstall: typeof volumesAfterReturn = (name, site, after) =>
-  volumesAfterReturn(name, site, after).map((step) => ({
+export const volumesAfterInstall: typeof volumesAfterReturn = (name, deps, after) =>
+  volumesAfterReturn(name, deps, after).map((step) => ({
     ...step,
     async check(past, signal) {
-      const reading = await site.kube((client) => readStorage(client, signal));
+      const reading = await deps.kube((client) => readStorage(client, signal));
       return reading?.replicas.some(({ node }) => node === name) === true ? step.check(past, signal) : done;
     },
   }));

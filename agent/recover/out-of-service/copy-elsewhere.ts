@@ -9,14 +9,14 @@ import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { awaitWhole } from '../../storage/repair/await-whole.ts';
 import { copyStep } from '../../storage/repair/propose-repairs.ts';
 import { notMended } from '../../storage/repair/repair-faults.ts';
-import { repairSite } from '../../storage/repair/repair-site.ts';
+import { repairDeps } from '../../storage/repair/repair-deps.ts';
 import { judgeAbsence, type Shortage, withoutNode } from './judge-absence.ts';
 
 /** What volumes lack now without this machine. Fault `agent/no-linstor`. */
 export async function readShortages(rack: OpenRack, name: string): Promise<readonly Shortage[]> {
   const { stop } = rack.options;
   const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
-  return judgeAbsence(await repairSite(rack).read(stop), wished, name);
+  return judgeAbsence(await repairDeps(rack).read(stop), wished, name);
 }
 
 /** Volumes get their number of copies on other machines; those on this one stay. Fault `agent/storage-not-mended`. */
@@ -26,7 +26,7 @@ export async function copyElsewhere(
   { approval }: { readonly approval: Approval },
 ): Promise<RunOutcome> {
   const { name } = entry;
-  const site = repairSite(rack);
+  const site = repairDeps(rack);
   const others = { ...site, read: async (signal: AbortSignal) => withoutNode(await site.read(signal), name) };
   const shortages = await readShortages(rack, name);
   const plan = shortages

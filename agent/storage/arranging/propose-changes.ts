@@ -27,7 +27,7 @@ export async function proposeChanges(
 ): Promise<Changes | { readonly early: RunOutcome }> {
   const { spec } = rack.options.rackFile;
   if (spec.nodeAgent === undefined) return { planned: [], steps: [] };
-  const site = { look: diskLook(rack), agent };
+  const deps = { look: diskLook(rack), agent };
   const found = new Map<MachinePool, PoolChange>();
   const looks = pools.map(
     (of): Step => ({
@@ -36,7 +36,7 @@ export async function proposeChanges(
       machine: of.entry.name,
       ...{ after: [], timeout, turn: { of: 'pool-disks', limit: 10 } },
       async check(_past, signal) {
-        const change = await readPoolChange(of, await site.look(of.entry, signal), site.agent, signal);
+        const change = await readPoolChange(of, await deps.look(of.entry, signal), deps.agent, signal);
         if (change.kind === 'unclear') return blocked(change.reason);
         found.set(of, change);
         return done;
@@ -53,7 +53,7 @@ export async function proposeChanges(
   });
   return {
     planned: changes.map(({ of, approved, reasons }) => ({ entry: of.entry, disks: approved.taken, reasons })),
-    steps: changes.map(({ of, approved }) => arrangePool({ ...site, of, approved })),
+    steps: changes.map(({ of, approved }) => arrangePool({ ...deps, of, approved })),
   };
 }
 

@@ -37,10 +37,10 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
       const { spec } = rack.options.rackFile;
       const machines = machinesToChange(rack, only).filter(({ storage = [] }) => storage.length > 0);
       if (machines.length === 0) throw noDataDisks({ rack: spec.name });
-      const site = { look: diskLook(rack), agent: nodeAgent(spec, rack.cluster.kube, rack.ports.clock) };
+      const deps = { look: diskLook(rack), agent: nodeAgent(spec, rack.cluster.kube, rack.ports.clock) };
       const found = new Map<string, HeldDisks>();
       const looks = machines.map((entry) =>
-        readDisks(entry, site, answerTimeout, (disks) => found.set(entry.name, disks)),
+        readDisks(entry, deps, answerTimeout, (disks) => found.set(entry.name, disks)),
       );
       const early = outcomeOf(await rack.execute(looks));
       if (early !== undefined) return { early };
@@ -52,7 +52,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
         }
       const planned = machines.flatMap((entry) => plannedWipe(entry, found.get(entry.name)));
       const wiped = planned.filter(({ disks }) => disks.length > 0);
-      const plan = planned.map(({ entry, disks }) => wipeDisks({ ...site, entry, approved: disks }));
+      const plan = planned.map(({ entry, disks }) => wipeDisks({ ...deps, entry, approved: disks }));
       const view = await viewDataDisks(rack, planned, plan, {
         check: 'data-disks-unused',
         hint: 'No disk is wiped that somebody uses.',

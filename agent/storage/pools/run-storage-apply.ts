@@ -17,8 +17,8 @@ import { judgeDisks } from './judge-disks.ts';
 import { type PoolVerdict } from './judge-pool.ts';
 import { type MachinePool, machinePools, stepIdOf } from './machine-pool.ts';
 import { makePool } from './make-pool.ts';
+import { poolDeps } from './pool-deps.ts';
 import { disksNotFree } from './pool-faults.ts';
-import { poolSite } from './pool-site.ts';
 
 export interface StorageApplyOptions extends RackOptions {
   /** Names in the rack file; none: all machines that have disks for data. */
@@ -48,11 +48,11 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
       const wanted = machinePools(rackFile.spec, machinesToChange(rack, only));
       if (wanted.length === 0) throw noDataDisks({ rack: rackFile.spec.name });
       const agent = nodeAgent(rackFile.spec, rack.cluster.kube, rack.ports.clock);
-      const site = poolSite(rack, agent);
+      const deps = poolDeps(rack, agent);
       const verdicts = new Map<MachinePool, PoolVerdict>();
       const looks = wanted.map((one) =>
         judgeDisks({
-          ...{ ...one, look: site.look, clock: site.clock, timeout: answerTimeout },
+          ...{ ...one, look: deps.look, clock: deps.clock, timeout: answerTimeout },
           wasAsked: rack.journal.pastOf(stepIdOf('pool', one)).uncertain,
           tell: (verdict) => verdicts.set(one, verdict),
         }),
@@ -73,7 +73,7 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
       // Before there is a pool there is no volume whose way would change.
       const paths = await proposePaths(rack, [...new Set([...fresh, ...pooled].map(({ entry }) => entry))]);
       const after = paths.map(({ id }) => id);
-      const made = pools.map((one) => ({ ...makePool({ ...site, ...one, approved: one.disks }), after }));
+      const made = pools.map((one) => ({ ...makePool({ ...deps, ...one, approved: one.disks }), after }));
       const plan = [...paths, ...made, ...changes.steps, ...(await proposeProof(rack, { fresh, pooled, after }))];
       const view = await viewDataDisks(rack, [...pools, ...changes.planned], plan, {
         check: 'data-disks-free',

@@ -2,8 +2,8 @@ import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
+import type { RepairDeps } from './repair-deps.ts';
 import { notMended } from './repair-faults.ts';
-import type { RepairSite } from './repair-site.ts';
 
 /** Gives whether it has been told the same for ten minutes. */
 export function standingStill(clock: Pick<Clock, 'monotonic'>): (state: string) => boolean {
@@ -15,7 +15,7 @@ export function standingStill(clock: Pick<Clock, 'monotonic'>): (state: string) 
 }
 
 /** A volume is as the gate wants it. Waited for as long as it gets on. Fault `agent/storage-not-mended`. */
-export function awaitWhole(resource: string, { read, clock }: RepairSite, after: readonly string[]): Step {
+export function awaitWhole(resource: string, { read, clock }: RepairDeps, after: readonly string[]): Step {
   const isStalled = standingStill(clock);
   return {
     id: `whole/${resource}`,

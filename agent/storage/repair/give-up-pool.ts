@@ -4,8 +4,8 @@ import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { cutShowsWithin } from '../../disruption/volumes/judge-going-down.ts';
 import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
+import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused } from './repair-faults.ts';
-import type { RepairSite } from './repair-site.ts';
 
 export interface PoolPlace {
   readonly node: string;
@@ -29,7 +29,7 @@ export const reasonsToKeep = (reading: StorageReading, place: PoolPlace): readon
 ];
 
 /** The copies in a pool are deleted, and LINSTOR forgets it. Its disks are not wiped. Fault `agent/repair-refused`. */
-export function giveUpPool(place: PoolPlace, shown: StorageReading, site: RepairSite): Plan {
+export function giveUpPool(place: PoolPlace, shown: StorageReading, deps: RepairDeps): Plan {
   const { node, pool } = place;
   const what = `the pool ${pool} of ${node}`;
   const isThere = ({ pools }: StorageReading) => pools.some((one) => one.node === node && one.name === pool);
@@ -41,24 +41,24 @@ export function giveUpPool(place: PoolPlace, shown: StorageReading, site: Repair
       title: `The copy of ${resource} on ${node} is deleted`,
       ...{ machine: node, after: [], timeout: minutes(20), turn: { of: 'drop-copy', limit: 5 } },
       check: async (_past, signal) =>
-        copiesIn(await site.read(signal), place).some((one) => one.resource === resource)
+        copiesIn(await deps.read(signal), place).some((one) => one.resource === resource)
           ? todo(`it lies in ${what}`)
           : done,
-      gates: [wholeElsewhere(resource, place, site)],
-      apply: (_found, signal) => site.tell(linstorOrders.dropCopy(resource, node), signal),
+      gates: [wholeElsewhere(resource, place, deps)],
+      apply: (_found, signal) => deps.tell(linstorOrders.dropCopy(resource, node), signal),
     }),
   );
   const forget = defineStep({
     id: `forget-pool/${node}/${pool}`,
     title: `LINSTOR forgets ${what}`,
     ...{ machine: node, after: drops.map(({ id }) => id), timeout: minutes(20) },
-    check: async (_past, signal) => (isThere(await site.read(signal)) ? todo('it is there') : done),
-    apply: (_found, signal) => site.tell(linstorOrders.forgetPool(node, pool), signal),
+    check: async (_past, signal) => (isThere(await deps.read(signal)) ? todo('it is there') : done),
+    apply: (_found, signal) => deps.tell(linstorOrders.forgetPool(node, pool), signal),
   });
   return [...drops, forget];
 }
 
-const wholeElsewhere = (resource: string, place: PoolPlace, { read, clock }: RepairSite): Gate => ({
+const wholeElsewhere = (resource: string, place: PoolPlace, { read, clock }: RepairDeps): Gate => ({
   id: 'whole-elsewhere',
   title: 'For 25 seconds the other copies of the volume are current and connected',
   isFinal: true,

@@ -1,9 +1,9 @@
 import type { Ends } from './plan-links.ts';
-import type { RepairSite } from './repair-site.ts';
+import type { RepairDeps } from './repair-deps.ts';
 
 /** Asks DRBD on each of these nodes once, and gives the ends of any volume. Faults: those of `NodeAgent`. */
 export async function hearEnds(
-  { agent }: Pick<RepairSite, 'agent'>,
+  { agent }: Pick<RepairDeps, 'agent'>,
   nodes: readonly string[],
   signal: AbortSignal,
 ): Promise<(resource: string) => Ends> {

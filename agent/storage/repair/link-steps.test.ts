@@ -7,7 +7,7 @@ import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { drbdEvents, drbdReading } from '../../../test/recorded/recorded-storage.ts';
 import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
-import type { RepairSite } from './repair-site.ts';
+import type { RepairDeps } from './repair-deps.ts';
 
 const { signal } = new AbortController();
 const past = { uncertain: false, confirmed: false };
@@ -23,7 +23,7 @@ function nodesIn(situation: string, change = (_node: string, said: string) => sa
       return { exitCode: 0, errors: '', output: change(node, drbdEvents(now.situation).get(node) ?? '') };
     },
   });
-  const site: RepairSite = {
+  const deps: RepairDeps = {
     clock: new VirtualClock(),
     read: async () => drbdReading(now.situation),
     tell: () => Promise.reject(new Error('LINSTOR has no say in this')),
@@ -31,13 +31,13 @@ function nodesIn(situation: string, change = (_node: string, said: string) => sa
   };
   const reading = drbdReading(situation);
   const resource = reading.replicas[0]?.resource ?? '';
-  const repairs = () => proposeRepairs(reading, new Map(), site, signal);
+  const repairs = () => proposeRepairs(reading, new Map(), deps, signal);
   return {
     now,
     ran,
-    site,
+    deps,
     repairs,
-    discard: (victim: string) => proposeDiscard(reading, { resource, victim }, site, signal),
+    discard: (victim: string) => proposeDiscard(reading, { resource, victim }, deps, signal),
   };
 }
 
@@ -94,8 +94,8 @@ describe('copies that have given up on each other', () => {
   });
 
   it('lose nothing that a pod has begun to use since the plan: the agent looks itself', async () => {
-    const { site, ran } = nodesIn('17');
-    const { obstacles } = await site.agent.link('n1', { resource: 'r1', peers: ['n2'], how: 'discard' });
+    const { deps, ran } = nodesIn('17');
+    const { obstacles } = await deps.agent.link('n1', { resource: 'r1', peers: ['n2'], how: 'discard' });
     expect([obstacles.length, ran]).toEqual([1, []]);
   });
 
@@ -109,7 +109,7 @@ describe('a resync', () => {
     const nodes = nodesIn('02', change);
     const { plan } = await nodes.repairs();
     for (const step of plan) await step.check(past, signal);
-    await nodes.site.clock.sleep(minutes(span));
+    await nodes.deps.clock.sleep(minutes(span));
     return { ...nodes, step: plan[0]!, whole: plan.at(-1)! };
   }
 

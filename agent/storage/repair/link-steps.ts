@@ -11,8 +11,8 @@ import {
   planDiscard,
   planRestart,
 } from './plan-links.ts';
+import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused, splitBrain } from './repair-faults.ts';
-import type { RepairSite } from './repair-site.ts';
 
 export interface Volume {
   readonly resource: string;
@@ -25,7 +25,7 @@ type Orders = LinkPlan['orders'];
 const patience: Millis = minutes(20);
 
 /** All ends of a volume are connected again; with a `victim`, at the cost of what only that has. Fault `agent/split-brain`. */
-export function joinCopies(volume: Volume, site: RepairSite, victim?: string): Step {
+export function joinCopies(volume: Volume, deps: RepairDeps, victim?: string): Step {
   const { resource, nodes } = volume;
   const title =
     victim === undefined
@@ -34,7 +34,7 @@ export function joinCopies(volume: Volume, site: RepairSite, victim?: string): S
   return linkStep(
     { id: `${victim === undefined ? 'connect' : 'discard'}/${resource}`, title },
     volume,
-    site,
+    deps,
     (ends, wasTried) => {
       const [cut] = cutLinks(ends, nodes);
       if (cut === undefined) return done;
@@ -51,12 +51,12 @@ export function joinCopies(volume: Volume, site: RepairSite, victim?: string): S
 }
 
 /** The copy on a node is seen to be filled further. After ten minutes in which it is not, its link is started anew, once. */
-export function moveResync(volume: Volume, site: RepairSite, node: string): Step {
+export function moveResync(volume: Volume, deps: RepairDeps, node: string): Step {
   const { resource, nodes } = volume;
-  const isStalled = standingStill(site.clock);
+  const isStalled = standingStill(deps.clock);
   let firstKiB: number | undefined;
   const title = `The resync of ${resource} to ${node} moves, or is started anew after ten minutes`;
-  return linkStep({ id: `resync/${resource}/${node}`, title }, volume, site, (ends, wasTried) => {
+  return linkStep({ id: `resync/${resource}/${node}`, title }, volume, deps, (ends, wasTried) => {
     const sources = ends.get(node)?.peers.filter(({ isSource }) => isSource) ?? [];
     if (sources.length === 0)
       return ends.get(node)?.isUpToDate ? done : blocked(cutLinks(ends, nodes)[0] ?? 'nobody fills it');
@@ -76,7 +76,7 @@ function carry(what: string, { orders, reasons }: LinkPlan, seen: string): Verdi
 function linkStep(
   head: Pick<Step, 'id' | 'title'>,
   { resource, nodes }: Volume,
-  site: RepairSite,
+  deps: RepairDeps,
   judge: (ends: Ends, wasTried: boolean) => Verdict<Orders>,
 ): Step {
   // An end that refuses looks like one that was never asked; a later run may well ask again.
@@ -86,10 +86,10 @@ function linkStep(
     after: [],
     timeout: patience,
     turn: { of: 'links', limit: 4 },
-    check: async (_past, signal) => judge((await hearEnds(site, nodes, signal))(resource), wasTried),
+    check: async (_past, signal) => judge((await hearEnds(deps, nodes, signal))(resource), wasTried),
     async apply(orders, signal) {
       for (const { node, link } of orders) {
-        const { obstacles } = await site.agent.link(node, link, signal);
+        const { obstacles } = await deps.agent.link(node, link, signal);
         if (obstacles.length > 0) throw repairRefused({ what: `${resource} on ${node}`, reasons: obstacles });
       }
       wasTried = true;

@@ -8,8 +8,8 @@ import { hearEnds } from './hear-ends.ts';
 import { joinCopies, moveResync, type Volume } from './link-steps.ts';
 import { type CopyOrder, isDetached, planCopies } from './plan-copies.ts';
 import { describeSides, type Ends, planConnect, planDiscard } from './plan-links.ts';
+import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused } from './repair-faults.ts';
-import type { RepairSite } from './repair-site.ts';
 
 export interface Repairs {
   readonly plan: Plan;
@@ -21,7 +21,7 @@ export interface Repairs {
 export async function proposeRepairs(
   reading: StorageReading,
   wished: ReadonlyMap<string, WishedCopies>,
-  site: RepairSite,
+  deps: RepairDeps,
   signal: AbortSignal,
 ): Promise<Repairs> {
   const all = Map.groupBy(reading.replicas, ({ resource }) => resource);
@@ -29,7 +29,7 @@ export async function proposeRepairs(
     .filter(([, parts]) => resourceTroubles(parts, reading.nodes).length > 0)
     .map(([resource]) => volumeOf(reading, resource));
   const endsOf = await hearEnds(
-    site,
+    deps,
     troubled.flatMap(({ nodes }) => nodes),
     signal,
   );
@@ -39,15 +39,15 @@ export async function proposeRepairs(
     const steps = [
       ...troubled
         .filter((one) => one.resource === resource)
-        .flatMap((volume) => linkSteps(volume, endsOf(resource), site)),
-      ...orders.filter((one) => one.resource === resource).map((order) => copyStep(order, site)),
+        .flatMap((volume) => linkSteps(volume, endsOf(resource), deps)),
+      ...orders.filter((one) => one.resource === resource).map((order) => copyStep(order, deps)),
     ].map((step, at, own) => ({ ...step, after: own.slice(0, at).map(({ id }) => id) }));
     if (steps.length > 0)
       mended.set(resource, [
         ...steps,
         awaitWhole(
           resource,
-          site,
+          deps,
           steps.map(({ id }) => id),
         ),
       ]);
@@ -64,17 +64,17 @@ export async function proposeRepairs(
 export async function proposeDiscard(
   reading: StorageReading,
   { resource, victim }: { readonly resource: string; readonly victim: string },
-  site: RepairSite,
+  deps: RepairDeps,
   signal: AbortSignal,
 ): Promise<Plan> {
   const volume = volumeOf(reading, resource);
-  const ends = (await hearEnds(site, volume.nodes, signal))(resource);
+  const ends = (await hearEnds(deps, volume.nodes, signal))(resource);
   const { reasons } = planDiscard(ends, victim);
   if (reasons.length > 0) throw repairRefused({ what: resource, reasons });
-  const step = joinCopies(volume, site, victim);
+  const step = joinCopies(volume, deps, victim);
   return [
     { ...step, title: `${step.title} (${describeSides(ends).join('; ')})` },
-    awaitWhole(resource, site, [step.id]),
+    awaitWhole(resource, deps, [step.id]),
   ];
 }
 
@@ -85,15 +85,15 @@ const volumeOf = ({ nodes, replicas }: StorageReading, resource: string): Volume
     .map(({ node }) => node),
 });
 
-function linkSteps(volume: Volume, ends: Ends, site: RepairSite): Plan {
-  if (planConnect(ends).orders.length > 0) return [joinCopies(volume, site)];
+function linkSteps(volume: Volume, ends: Ends, deps: RepairDeps): Plan {
+  if (planConnect(ends).orders.length > 0) return [joinCopies(volume, deps)];
   return [...ends]
     .filter(([, { peers }]) => peers.some(({ isSource }) => isSource))
-    .map(([node]) => moveResync(volume, site, node));
+    .map(([node]) => moveResync(volume, deps, node));
 }
 
 /** A node has a copy with a disk; whether that is filled is for `awaitWhole`. */
-export function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairSite): Step {
+export function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairDeps): Step {
   // A disk that fails again is not tried over and over.
   let wasTried = false;
   return {

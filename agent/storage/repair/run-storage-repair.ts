@@ -9,8 +9,8 @@ import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import { giveUpPool } from './give-up-pool.ts';
 import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
+import { repairDeps } from './repair-deps.ts';
 import { notMended } from './repair-faults.ts';
-import { repairSite } from './repair-site.ts';
 
 export interface StorageRepair {
   readonly approval: Approval;
@@ -30,11 +30,11 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
   },
   async work(rack) {
     const { stop, emit } = rack.options;
-    const site = repairSite(rack);
-    const reading = await site.read(stop);
+    const deps = repairDeps(rack);
+    const reading = await deps.read(stop);
     if (giveUp !== undefined) {
       const [node, pool] = giveUp;
-      const plan = giveUpPool({ node, pool }, reading, site);
+      const plan = giveUpPool({ node, pool }, reading, deps);
       return offer(rack, approval, {
         plan,
         losing: [node],
@@ -44,11 +44,11 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
     }
     if (discard !== undefined) {
       const [victim, resource] = discard;
-      const plan = await proposeDiscard(reading, { resource, victim }, site, stop);
+      const plan = await proposeDiscard(reading, { resource, victim }, deps, stop);
       return offer(rack, approval, { plan, losing: [victim], done: `all copies of ${resource} are equal again` });
     }
     const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
-    const { plan, left } = await proposeRepairs(reading, wished, site, stop);
+    const { plan, left } = await proposeRepairs(reading, wished, deps, stop);
     for (const trouble of left) emit({ type: 'plan.doubted', reason: `Not mended by this: ${trouble}.` });
     const outcome = await offer(rack, approval, { plan, losing: [], done: 'the volumes of the plan are whole again' });
     if (left.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw notMended({ troubles: left });

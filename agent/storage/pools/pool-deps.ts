@@ -17,7 +17,7 @@ const isByAgent = ({ pool, isLocal }: MachinePool) => isLocal || (pool.mirror &&
 const namesOf = (disks: readonly DataDisk[]) => disks.map(({ id }) => diskNameOf(id));
 
 /** Joins the steps to the machines of a rack, their node agents and its LINSTOR. */
-export function poolSite(rack: OpenRack, agent: NodeAgent): Pick<MakePool, 'clock' | 'look' | 'create'> {
+export function poolDeps(rack: OpenRack, agent: NodeAgent): Pick<MakePool, 'clock' | 'look' | 'create'> {
   const { cluster, options, ports } = rack;
   const { spec } = options.rackFile;
   const look = diskLook(rack);

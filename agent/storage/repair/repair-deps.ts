@@ -4,7 +4,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { type NodeAgent, nodeAgent } from '../node-agent/node-agent.ts';
 import { readKnownStorage } from '../read-storage-report.ts';
 
-export interface RepairSite {
+export interface RepairDeps {
   /** Never a list that nobody has filled. Fault `agent/no-linstor`. */
   readonly read: (signal: AbortSignal) => Promise<StorageReading>;
   readonly tell: (order: LinstorOrder, signal: AbortSignal) => Promise<void>;
@@ -13,7 +13,7 @@ export interface RepairSite {
 }
 
 /** Joins the steps of a repair to the LINSTOR and the node agents of a rack. */
-export const repairSite = ({ cluster: { kube }, options, ports: { clock } }: OpenRack): RepairSite => ({
+export const repairDeps = ({ cluster: { kube }, options, ports: { clock } }: OpenRack): RepairDeps => ({
   clock,
   agent: nodeAgent(options.rackFile.spec, kube, clock),
   tell: (order, signal) => kube((client) => tellLinstor(client, order, signal)),
