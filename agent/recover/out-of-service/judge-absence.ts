@@ -37,6 +37,6 @@ export function judgeAbsence(
   return lacking.map(({ resource, reasons }) => ({
     resource,
     orders: orders.filter((one) => one.resource === resource),
-    reasons: [...reasons, ...short.filter((why) => why.startsWith(`${resource} `))],
+    reasons: [...reasons, ...short.filter((one) => one.resource === resource).map(({ reason }) => reason)],
   }));
 }

@@ -16,7 +16,10 @@ it('makes a copy of a tie-breaker, or a new one where there is none', () => {
 
 it('makes none of a volume that is not whole, or whose places have rules', () => {
   expect(plan({ nodes: whole.nodes.slice(1) }).orders).toEqual([]);
-  expect(plan({}, true)).toEqual({ orders: [], short: [expect.stringContaining('rules')] });
+  expect(plan({}, true)).toEqual({
+    orders: [],
+    short: [{ resource: 'vol1', reason: expect.stringContaining('rules') as string }],
+  });
 });
 
 it('promises the room of a pool only once', () => {
@@ -29,7 +32,7 @@ it('promises the room of a pool only once', () => {
   );
   expect(plan({ replicas })).toMatchObject({
     orders: [{ resource: 'vol1' }],
-    short: [expect.stringMatching(/^vol2 .* room/)],
+    short: [{ resource: 'vol2' }],
   });
 });
 

@@ -17,6 +17,12 @@ export interface CopyOrder {
   readonly order: LinstorOrder;
 }
 
+/** A resource that cannot get all the replicas it lacks. */
+export interface UnplacedReplicas {
+  readonly resource: string;
+  readonly reason: string;
+}
+
 /** A pool has to have so much more than a new copy takes. */
 const margin = 1.15;
 
@@ -31,7 +37,7 @@ export const isDetached = ({ isDiskless, volumes }: Replica): boolean =>
 export function planCopies(
   { nodes, pools, replicas }: StorageReading,
   wished: ReadonlyMap<string, WishedCopies>,
-): { readonly orders: readonly CopyOrder[]; readonly short: readonly string[] } {
+): { readonly orders: readonly CopyOrder[]; readonly short: readonly UnplacedReplicas[] } {
   const well = pools.filter((pool) => poolTroubles(pool).length + nodeTroubles(pool.node, nodes).length === 0);
   const orders: CopyOrder[] = replicas
     .filter(
@@ -43,7 +49,7 @@ export function planCopies(
       title: `The copy of ${resource} on ${node} takes its disk again`,
       order: linstorOrders.attachCopy(resource, node),
     }));
-  const short: string[] = [];
+  const short: UnplacedReplicas[] = [];
   const promised = new Map<StoragePool, number>();
   const freeOf = (pool: StoragePool) => (pool.freeBytes ?? 0) - (promised.get(pool) ?? 0);
   for (const [resource, parts] of Map.groupBy(replicas, (one) => one.resource)) {
@@ -60,9 +66,10 @@ export function planCopies(
       .filter((pool, at, all) => isApart(pool, [...copies, ...all.slice(0, at)], zones))
       .slice(0, lacking);
     if (places.length < lacking)
-      short.push(
-        `${resource} has ${copies.length} of ${count} copies, and ${hasRules ? 'rules for their places that only LINSTOR follows' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have room for it`}`,
-      );
+      short.push({
+        resource,
+        reason: `${resource} has ${copies.length} of ${count} copies, and ${hasRules ? 'rules for their places that only LINSTOR follows' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have room for it`}`,
+      });
     for (const pool of places) {
       const { node, name } = pool;
       promised.set(pool, (promised.get(pool) ?? 0) + bytes);

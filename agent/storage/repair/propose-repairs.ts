@@ -57,7 +57,7 @@ export async function proposeRepairs(
     .flatMap(({ kind, name, node, troubles }) =>
       troubles.slice(0, 1).map((why) => `${kind} ${name}${kind === 'pool' ? ` of ${node}` : ''}: ${why}`),
     );
-  return { plan: [...mended.values()].flat(), left: [...new Set([...left, ...short])] };
+  return { plan: [...mended.values()].flat(), left: [...new Set([...left, ...short.map(({ reason }) => reason)])] };
 }
 
 /** The end of a split brain, in which the copy on `victim` gives way. Changes nothing. Fault `agent/repair-refused`. */
