@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { MachineFault } from '../../../simulator/scenario.ts';
 import { describeRun, faultsOf } from '../site/expect-exit.ts';
+import { isExhaustive, sampleIndex } from '../site/sampling.ts';
 import { type SiteRun, startSite } from '../site/start-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
@@ -124,10 +125,9 @@ describe('rackwright up, whatever goes wrong', () => {
       else expect(faults, story).not.toEqual([]);
       expect(faults, story).not.toContain('core/unexpected');
     });
-    // A seed of its own makes every run of the suite the same; another one may be given to look further.
     await fc.assert(property, {
-      numRuns: process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 30 : 4,
-      seed: 20_260_101,
+      numRuns: isExhaustive ? 30 : 4,
+      seed: sampleIndex('install-schedules', 2 ** 31),
       endOnFailure: false,
       examples,
     });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expectExit } from '../site/expect-exit.ts';
+import { killPoints } from '../site/sampling.ts';
 import { type Site, startSite } from '../site/start-site.ts';
 
 /** What must be equal however often the installer was killed on the way. */
@@ -23,8 +24,10 @@ const speed = 20;
 const recordsOfARun = 53;
 
 /** Each has a life of its own, with two starts of the command: with RACKWRIGHT_EVERY_RECORD=1 all of them, else every tenth. */
-const step = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 10;
-const killed = Array.from({ length: recordsOfARun }, (_, index) => index + 1).filter((record) => record % step === 0);
+const { first: offset, every: step } = killPoints('kill-anywhere', 10);
+const killed = Array.from({ length: recordsOfARun }, (_, index) => index + 1).filter(
+  (record) => record % step === offset % step,
+);
 
 const uninterrupted = (async () => {
   const site = await startSite({ number: 200, speed });

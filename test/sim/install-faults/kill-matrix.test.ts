@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
+import { isExhaustive, killPoints } from '../site/sampling.ts';
 import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 
 /**
@@ -9,8 +10,7 @@ import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
  * its own, in which nothing else goes wrong. With RACKWRIGHT_EVERY_RECORD=1 every Talos has every size, else one of them, and a SIGKILL
  * follows every single record.
  */
-const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
-const killAfter = isWhole ? 1 : 6;
+const { first, every } = killPoints('kill-matrix', 6);
 const versions = [
   { talosVersion: 'v1.11.6', kubernetesVersion: 'v1.34.1' },
   { talosVersion: 'v1.12.11', kubernetesVersion: 'v1.34.1' },
@@ -26,7 +26,7 @@ const sizes = versions.flatMap((version, row) =>
   })),
 );
 const usualSizes = [1, 3, 3, 5];
-const lives = isWhole
+const lives = isExhaustive
   ? sizes
   : sizes.filter(({ talosVersion, controlPlanes }) =>
       versions.some((version, row) => version.talosVersion === talosVersion && usualSizes[row] === controlPlanes),
@@ -71,12 +71,12 @@ describe('rackwright up, killed again and again on its way', () => {
         let kills = 0;
         let last: SiteRun;
         do {
-          last = await site.up(undefined, { killAfter, countsNews: true });
+          last = await site.up(undefined, { killAfter: kills === 0 ? first : every, countsNews: true });
         } while (last.signal === 'SIGKILL' && ++kills);
         expectExit(last, 0);
         // So each of them, or every third, was the last record of a run that was killed.
         const records = (await site.journal()).map(({ record: { type, step = '' } }) => `${type} ${step}`);
-        expect(kills).toBe(Math.floor(new Set(records).size / killAfter));
+        expect(kills).toBe(1 + Math.floor((new Set(records).size - first) / every));
         expect(await endState(site)).toEqual(expectedState(size));
       } finally {
         await site.close();

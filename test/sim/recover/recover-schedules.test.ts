@@ -3,11 +3,10 @@ import { expect, it } from 'vitest';
 import { faultFrom } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { faultsOf } from '../site/expect-exit.ts';
+import { isExhaustive } from '../site/sampling.ts';
 import { membersAt, visitCluster } from '../site/visit-cluster.ts';
 import { wipesOf } from '../site/visit-site.ts';
 
-/** `npm run test:kills` draws many more. */
-const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
 const spares = 2;
 
 const turn = fc.record({
@@ -70,11 +69,11 @@ const live = (turns: readonly Turn[]) =>
 
 it(
   'no order of deaths, returns, removals and replacements costs the majority, gives one seat to two, or wipes who was not named',
-  { timeout: isWhole ? 7_200_000 : 600_000 },
+  { timeout: isExhaustive ? 7_200_000 : 600_000 },
   () =>
     fc.assert(fc.asyncProperty(fc.array(turn, { minLength: 4, maxLength: 7 }), live), {
       examples: [[hardest]],
-      numRuns: isWhole ? 25 : 1,
+      numRuns: isExhaustive ? 25 : 1,
       seed: 15,
       endOnFailure: true,
     }),

@@ -2,10 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { expectExit } from './expect-exit.ts';
+import { killPoints } from './sampling.ts';
 import type { Site, SiteRun } from './start-site.ts';
-
-/** `npm run test:kills` kills behind each. */
-const killAfter = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 1 : 12;
 
 export interface Reader {
   /** The names that he types when he is asked. */
@@ -36,9 +34,12 @@ export async function followRunbook(
       expect(await site.journal()).toEqual(before);
       continue;
     }
+    const { first, every } = killPoints(`runbook ${page}`, 12);
+    let killAfter = first;
     let run: SiteRun;
     do {
       run = await site.run([...argv, ...answers], { killAfter, countsNews: true, onEvent });
+      killAfter = every;
       for (const event of run.events) if (event.type === 'trouble.found') found.add(event.kind);
     } while (run.signal === 'SIGKILL');
     if (leftWith === undefined || run.exitCode === 0) expectExit(run, 0);

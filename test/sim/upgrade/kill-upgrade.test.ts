@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
+import { isExhaustive, killPoints, sampleOne } from '../site/sampling.ts';
 import type { Site, SiteRun } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 
@@ -9,16 +10,15 @@ import { visitSite } from '../site/visit-site.ts';
  * Three control planes and three workers go from each supported Talos to the next. With RACKWRIGHT_EVERY_RECORD=1 a SIGKILL follows
  * every single record of the journal; else every seventh, on one of these ways and with one worker.
  */
-const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
-const killAfter = isWhole ? 1 : 7;
-const ways = [
+const { first, every } = killPoints('kill-upgrade', 7);
+const ways = sampleOne('upgrade-paths', [
   { from: 'v1.11.6', to: 'v1.12.11', number: 238 },
   { from: 'v1.12.11', to: 'v1.13.9', number: 239 },
   { from: 'v1.13.9', to: 'v1.14.5', number: 240 },
   { from: 'v1.14.5', to: 'v1.15.0', number: 241 },
-].filter(({ number }) => isWhole || number === 240);
+]);
 
-const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', ...(isWhole ? ['node-2', 'node-3'] : [])];
+const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', ...(isExhaustive ? ['node-2', 'node-3'] : [])];
 /** Somebody has cordoned it, for a reason of his own. */
 const theirs = 'node-1';
 
@@ -55,7 +55,7 @@ function whenWritten(site: Site, tell: () => void): void {
 }
 
 /** One life is dozens of starts of the command, or with a kill behind every record more than a hundred. */
-const timeout = isWhole ? 5_400_000 : 1_800_000;
+const timeout = isExhaustive ? 5_400_000 : 1_800_000;
 
 describe('rackwright upgrade, killed behind records of its journal and whenever a machine has its new system', () => {
   it.concurrent.each(ways)(
@@ -81,7 +81,8 @@ describe('rackwright upgrade, killed behind records of its journal and whenever 
         let last: SiteRun;
         do {
           last = await site.run(['upgrade', 'rack.yaml', '--yes'], {
-            ...{ killAfter, countsNews: true },
+            killAfter: kills === 0 ? first : every,
+            countsNews: true,
             onEvent: (_event, _interrupt, kill) => {
               killNow = kill;
             },
@@ -89,7 +90,7 @@ describe('rackwright upgrade, killed behind records of its journal and whenever 
         } while (last.signal === 'SIGKILL' && ++kills);
         expectExit(last, 0);
         // Each machine is fetched for, cordoned, upgraded and uncordoned, with a record before and behind each.
-        expect(kills).toBeGreaterThan(names.length + (isWhole ? names.length * 8 : 3));
+        expect(kills).toBeGreaterThan(names.length + (isExhaustive ? names.length * 8 : 3));
         expect(await endState(site)).toEqual({
           upgrades: Object.fromEntries(names.map((name) => [name, [to]])),
           members: ['cp-1', 'cp-2', 'cp-3'],

@@ -5,12 +5,11 @@ import { minutes, seconds } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { MachineFault } from '../../../simulator/scenario.ts';
 import { describeRun, expectExit, faultsOf } from '../site/expect-exit.ts';
+import { isExhaustive, sampleOne } from '../site/sampling.ts';
 import { secondComputerWithKeys } from '../site/second-computer.ts';
 import type { Site, SiteRun } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 
-/** `npm run test:kills` draws many more, and looks for the simplest that fails. */
-const isWhole = process.env['RACKWRIGHT_EVERY_RECORD'] === '1';
 const size = { controlPlanes: 3, workers: 1 };
 const names = ['cp-1', 'cp-2', 'cp-3', 'node-1'] as const;
 type Name = (typeof names)[number];
@@ -49,7 +48,7 @@ const nothing: Schedule = {
 };
 const only = (name: Name, kind: MachineFault['kind']) => [{ machine: name, fault: { kind, times: 1 } as MachineFault }];
 
-/** All kinds, however few are drawn. The first is what CI has time for. */
+/** These cover every kind of fault. An ordinary run plays one of them. */
 const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
   {
     what: 'a machine falls back, while two operators do the same, one of them is killed, and the shared address answers nobody',
@@ -173,7 +172,7 @@ async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly S
 const timeout = 1_800_000;
 
 describe('an upgrade takes no second control plane down, and installs nothing twice', () => {
-  it.concurrent.each(isWhole ? examples : examples.slice(0, 1))(
+  it.concurrent.each(sampleOne('upgrade-schedules', examples))(
     'when $what',
     async ({ what: _, ...schedule }) => {
       // It has come as far as its fault.
@@ -184,7 +183,7 @@ describe('an upgrade takes no second control plane down, and installs nothing tw
   );
 
   // A seed of its own makes every run of the suite the same; another one may be given to look further.
-  if (isWhole)
+  if (isExhaustive)
     it.concurrent.each([250, 251, 252, 253])(
       'whatever goes wrong at site %i',
       (number) =>
