@@ -2,22 +2,22 @@ import { defineConfig } from 'vitest/config';
 
 const suite = (name: string, include: string[], testTimeoutMs: number, hookTimeoutMs = testTimeoutMs) => ({
   extends: true as const,
-  // Nothing in the rooms keeps a state of its own, so that files can share what one of them has loaded: half the time.
+  // No module keeps global state, so unit test files can share loaded modules, which halves their time.
   test: { name, include, testTimeout: testTimeoutMs, hookTimeout: hookTimeoutMs, isolate: name !== 'unit' },
 });
 
-/** Its tests operate simulated racks by `startSite`. */
+/** For suites that run the bundled command against a simulated rack. */
 const onRacks = (project: ReturnType<typeof suite>) => ({
   ...project,
   test: { ...project.test, globalSetup: 'test/sim/site/bundle-program.ts' },
 });
 
-/** One project a suite; test/suites.ts says what each needs. No retries: a flaky test is a bug. */
+/** One project per suite; test/runner/suites.ts says what each needs. No retries: a flaky test is a bug. */
 export default defineConfig({
   test: {
     retry: 0,
     projects: [
-      suite('unit', ['!(test|dist|node_modules)/**/*.test.{ts,tsx}'], 30_000),
+      suite('unit', ['!(test|dist|node_modules)/**/*.test.{ts,tsx}', 'test/runner/*.test.ts'], 30_000),
       onRacks(suite('sim', ['test/sim/**/*.test.ts'], 600_000)),
       onRacks(suite('attack', ['test/attack/**/*.test.ts'], 300_000)),
       suite('interop', ['test/interop/**/*.test.ts'], 60_000),

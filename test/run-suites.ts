@@ -1,159 +1,70 @@
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
-import { limitOfAllMinutes, type Suite, suites } from './suites.ts';
+import { planRun, type RunPlan } from './runner/plan-run.ts';
+import { isolationWrapper, runTool } from './runner/run-tool.ts';
+import { type Outcome, runVitest } from './runner/run-vitest.ts';
+import { build, buildTestPrograms, type Check, staticChecks } from './runner/static-checks.ts';
+import { lanes, type Suite, suites, unitSuite } from './runner/suites.ts';
+import { recordDurations } from './runner/test-files.ts';
 
-/**
- * `npm test [SUITE …] [--all]`: runs the suites one after another, names each that it had to leave out and why, and ends with a
- * line that counts. Alone it runs what a change should pass before it is shown to somebody; `--all` is what CI runs, and what
- * is left out fails there.
- */
-interface Count {
-  readonly passed: number;
-  readonly failed: number;
+/** `npm test [SUITE … | --ci | --all]`, as described in docs/testing.md. The last line counts passes and failures. */
+const plan = planOrExit();
+for (const line of plan.summary) console.log(line);
+if (plan.isListOnly) process.exit(0);
+if (plan.seed !== undefined) process.env['RACKWRIGHT_TEST_SEED'] = plan.seed;
+
+const outcomes: Outcome[] = [];
+const skipped: string[] = [];
+const hasTests = plan.hasUnit || plan.files.length > 0;
+const checks = plan.checks.flatMap((name) => staticChecks[name]);
+// Some tests start the built command.
+outcomes.push(...(await Promise.all((checks.length === 0 && hasTests ? [build] : checks).map(runCheck))));
+if (plan.files.length > 0) outcomes.push(await runCheck(buildTestPrograms));
+if (plan.hasUnit) await runSuite(unitSuite, []);
+
+const isolation = plan.files.length > 0 ? isolationWrapper() : undefined;
+// Without a network namespace the lanes would share loopback addresses, so they take turns.
+if (isolation === undefined) for (const lane of lanes) await runLane(lane);
+else await Promise.all(lanes.map(runLane));
+
+if (plan.isRecording) {
+  const measured = outcomes.flatMap(({ durations = [] }) => [...durations]);
+  recordDurations(new Map(measured.filter(([path]) => plan.files.some((file) => file.path === path))));
 }
 
 const isCi = process.env['CI'] === 'true';
-const words = process.argv.slice(2);
-const isAll = words.includes('--all');
-const named = words.filter((word) => word !== '--all');
-const unknown = named.filter((name) => !suites.some((suite) => suite.name === name));
-if (unknown.length > 0) {
-  console.error(`There is no suite ${unknown.join(', ')}; there are ${suites.map(({ name }) => name).join(', ')}.`);
-  process.exit(4);
-}
-const isWanted = ({ name, when }: Suite) =>
-  named.length > 0 ? named.includes(name) : when === 'always' || when === (isAll ? 'all' : 'everyday');
-const chosen = suites.filter(isWanted);
+const failures = [...outcomes.flatMap((outcome) => outcome.failures), ...(isCi ? skipped : [])];
+if (!isCi && skipped.length > 0) console.log(['\nSkipped:', ...skipped].join('\n  '));
+if (failures.length > 0) console.log(['\nFailed:', ...failures].join('\n  '));
+console.log(`\n${outcomes.reduce((sum, { passed }) => sum + passed, 0)} passed, ${failures.length} failed`);
+process.exitCode = failures.length === 0 ? 0 : 1;
 
-const end = performance.now() + limitOfAllMinutes * 60_000;
-const leftOut: string[] = [];
-const failures: string[] = [];
-let total: Count = { passed: 0, failed: 0 };
-const add = ({ passed, failed }: Count) => {
-  total = { passed: total.passed + passed, failed: total.failed + failed };
-};
-
-console.log(`${chosen.map(({ name }) => name).join(', ')}: about ${renderSpan(chosen)} on two cores`);
-const ahead = new Map(
-  chosen.flatMap(({ name, ahead: script }) => (script ? [[name, beginAhead(script)] as const] : [])),
-);
-// Some tests start the built command.
-if (!chosen.some(({ runs }) => 'commands' in runs)) await exec(['tsc', '--build'], 10);
-for (const [at, suite] of chosen.entries()) {
-  const missing = suite.needs.filter((need) => !need.isThere()).map(({ what, from }) => `${what} (from ${from})`);
-  if (missing.length > 0) {
-    leftOut.push(`${suite.name} (${suite.proves}): missing ${missing.join(', ')}`);
-    continue;
-  }
-  console.log(`\n=== ${suite.name}: ${suite.proves} (about ${renderSpan(chosen.slice(at))} to the end)`);
-  await ahead.get(suite.name);
-  add(await run(suite));
-}
-
-if (leftOut.length > 0) console.log(`\nLeft out${isCi ? ', which fails with CI=true' : ''}:`);
-for (const line of leftOut) console.log(`  ${line}`);
-if (isCi) add({ passed: 0, failed: leftOut.length });
-// Once more at the end: whoever reads a long log reads its last lines.
-if (failures.length > 0) console.log('\nFailed:');
-for (const line of failures) console.log(`  ${line}`);
-if (!isAll && named.length === 0) console.log('\nEverything that CI runs: npm test -- --all');
-console.log(`\n${total.passed} passed, ${total.failed} failed`);
-process.exitCode = total.failed === 0 ? 0 : 1;
-
-function renderSpan(some: readonly Suite[]): string {
-  const seconds = some.reduce((sum, { takesSeconds }) => sum + takesSeconds, 0);
-  return seconds < 90 ? `${seconds} s` : `${Math.ceil(seconds / 60)} min`;
-}
-
-async function run({ runs, limitMinutes }: Suite): Promise<Count> {
-  if ('project' in runs) return runVitest(runs, limitMinutes);
-  const results = await Promise.all(
-    runs.commands.map(async (command) => {
-      const code = await exec(command, limitMinutes);
-      console.log(`${code === 0 ? 'ok    ' : 'FAILED'} ${command.join(' ')}`);
-      if (code !== 0) failures.push(command.join(' '));
-      return code;
-    }),
-  );
-  const failed = results.filter((code) => code !== 0).length;
-  return { passed: results.length - failed, failed };
-}
-
-interface VitestReport {
-  readonly numPassedTests: number;
-  readonly numFailedTests: number;
-  readonly numPendingTests: number;
-  readonly numTodoTests: number;
-  readonly testResults: readonly {
-    readonly name: string;
-    readonly status: string;
-    readonly message: string;
-    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
-  }[];
-}
-
-/** A line for each test that did not pass, and for each file that could not be loaded. */
-function nameFailures({ testResults }: VitestReport): readonly string[] {
-  return testResults.flatMap(({ name, status, message, assertionResults }) => {
-    const bad = assertionResults.filter(({ status: of }) => of !== 'passed');
-    const file = relative(process.cwd(), name);
-    if (bad.length === 0 && status === 'failed') return [`${file}: ${message.split('\n', 1)[0]}`];
-    return bad.map(({ fullName, status: of }) => `${file}: ${fullName}${of === 'failed' ? '' : ` (${of})`}`);
-  });
-}
-
-type VitestRun = Extract<Suite['runs'], { readonly project: string }>;
-
-async function runVitest({ project, files = [], workers = 1 }: VitestRun, limitMinutes: number): Promise<Count> {
-  const folder = mkdtempSync(join(tmpdir(), 'rackwright-test-'));
-  const report = join(folder, 'report.json');
+function planOrExit(): RunPlan {
   try {
-    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const wishes = ['--project', project, `--maxWorkers=${workers}`, ...files];
-    const code = await exec(['vitest', 'run', ...wishes, ...reporters], limitMinutes);
-    const result = JSON.parse(readFileSync(report, 'utf8')) as VitestReport;
-    const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = result;
-    failures.push(...nameFailures(result));
-    // A skipped test proves nothing; a file that could not be loaded has no test that could fail.
-    const skipped = numPendingTests + numTodoTests;
-    const failed = numFailedTests + (isCi ? skipped : 0);
-    if (failed === 0 && code !== 0) failures.push(`${project}: ended with ${code}, though no test failed`);
-    return { passed: numPassedTests, failed: failed === 0 && code !== 0 ? 1 : failed };
+    return planRun(process.argv.slice(2));
   } catch (thrown) {
-    failures.push(`${project}: gave no report: ${String(thrown)}`);
-    return { passed: 0, failed: 1 };
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+    console.error(thrown instanceof Error ? thrown.message : String(thrown));
+    return process.exit(4);
   }
 }
 
-/** Resolves when the script has ended, however it did: the suite does by itself what is lacking. */
-function beginAhead(script: string): Promise<void> {
-  const child = spawn('chrt', ['--idle', '0', process.execPath, script], { stdio: 'ignore', timeout: 50 * 60_000 });
-  return new Promise((resolve) => {
-    child.on('error', () => resolve());
-    child.on('exit', () => resolve());
-  });
+async function runCheck(check: Check): Promise<Outcome> {
+  const isOk = (await runTool(check, { limitMinutes: 10 })) === 0;
+  console.log(`${isOk ? 'ok    ' : 'FAILED'} ${check.join(' ')}`);
+  return isOk ? { passed: 1, failures: [] } : { passed: 0, failures: [check.join(' ')] };
 }
 
-/** The exit code; of a command that was ended at its limit, one that no command gives. */
-function exec([command = '', ...args]: readonly string[], limitMinutes: number): Promise<number> {
-  return new Promise((resolve) => {
-    const child = spawn(join('node_modules', '.bin', command), args, { stdio: ['ignore', 'inherit', 'inherit'] });
-    const limitMs = Math.max(0, Math.min(limitMinutes * 60_000, end - performance.now()));
-    const limit = setTimeout(() => {
-      const minutes = Math.round(limitMs / 60_000);
-      console.error(`\n${command} ${args.join(' ')}: still running after ${minutes} minutes, and ended`);
-      child.kill('SIGTERM');
-      setTimeout(() => child.kill('SIGKILL'), 10_000).unref();
-    }, limitMs);
-    const settle = (code: number) => {
-      clearTimeout(limit);
-      resolve(code);
-    };
-    child.on('error', () => settle(127));
-    child.on('exit', (code) => settle(code ?? 124));
-  });
+async function runLane(lane: Suite['lane']): Promise<void> {
+  for (const suite of suites.filter((one) => one.lane === lane)) {
+    const files = plan.files.filter((file) => file.suite === suite).map(({ path }) => path);
+    if (files.length > 0) await runSuite(suite, files, lane === 'simulated' ? isolation : undefined);
+  }
+}
+
+async function runSuite(suite: Suite, files: readonly string[], wrapper?: readonly string[]): Promise<void> {
+  const missing = suite.needs.filter((need) => !need.isPresent()).map(({ what, from }) => `${what} (from ${from})`);
+  if (missing.length > 0) {
+    skipped.push(`${suite.name}: missing ${missing.join(', ')}`);
+    return;
+  }
+  console.log(`\n=== ${suite.name}: ${suite.proves}`);
+  outcomes.push(await runVitest(suite, files, wrapper));
 }

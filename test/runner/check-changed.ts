@@ -2,15 +2,15 @@ import { spawnSync } from 'node:child_process';
 import { globSync, mkdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 
 /**
- * `check-changed.ts RULES TOOL [FLAG …]` gives a tool the files that have changed since it last passed, and all of them when its rules may
- * have. A wrong import, also one that closes a circle, begins in a file that has changed; what a change means for the lint of other files is
- * found by `npm test`.
+ * `check-changed.ts RULES TOOL [FLAG …]` runs a tool on the files that changed since it last passed, or on all files
+ * when its rules changed. A forbidden import or a cycle always starts in a changed file. Lint findings that a change
+ * causes in other files are left to `npm test`.
  */
 const [rules = '', tool = '', ...flags] = process.argv.slice(2);
 const passedAt = `dist/.passed-${tool}`;
 const since = statSync(passedAt, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 const begun = new Date();
-// A file that is moved or unpacked keeps its mtime.
+// ctime, because a moved or unpacked file keeps its mtime.
 const isChanged = (path: string) => statSync(path).ctimeMs >= since;
 
 const changed = [rules, 'layers.mjs', 'tsconfig.json', 'package-lock.json'].some(isChanged)

@@ -1,0 +1,54 @@
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { TestFile } from './select-tests.ts';
+import { suites } from './suites.ts';
+
+const durationsPath = 'test/durations.json';
+
+/** Assumed for a file without a recorded duration. */
+const unrecordedSeconds = 120;
+
+interface Durations {
+  /** Seconds of a Go build on a new machine, by the module that starts it. */
+  readonly builds: Readonly<Record<string, number>>;
+  /** Seconds of each test file in a run of `--all`, with its programs already built. */
+  readonly files: Readonly<Record<string, number>>;
+}
+
+const readDurations = (): Durations => JSON.parse(readFileSync(durationsPath, 'utf8')) as Durations;
+
+/** Lists the files of all suites but `unit`, with their recorded costs. */
+export function listTestFiles(): readonly TestFile[] {
+  const { builds, files } = readDurations();
+  return suites.flatMap((suite) =>
+    globSync(`test/${suite.name}/**/*.test.ts`)
+      .toSorted()
+      .map((path) => {
+        const modules = importedTestModules(path);
+        return {
+          path,
+          suite,
+          seconds: files[path] ?? unrecordedSeconds,
+          builds: Object.fromEntries(Object.entries(builds).filter(([module]) => modules.has(module))),
+        };
+      }),
+  );
+}
+
+/** Stores measured durations, and drops those of files that no longer exist. */
+export function recordDurations(measured: ReadonlyMap<string, number>): void {
+  const { builds, files } = readDurations();
+  const entries = Object.entries({ ...files, ...Object.fromEntries(measured) })
+    .filter(([path]) => existsSync(path))
+    .toSorted(([a], [b]) => a.localeCompare(b, 'en'));
+  writeFileSync(durationsPath, `${JSON.stringify({ builds, files: Object.fromEntries(entries) }, null, 2)}\n`);
+}
+
+/** The file itself and every module below test/ that it imports, directly or not. */
+function importedTestModules(path: string, found = new Set<string>()): ReadonlySet<string> {
+  if (found.has(path) || !path.startsWith('test/') || !existsSync(path)) return found;
+  found.add(path);
+  for (const [, relative = ''] of readFileSync(path, 'utf8').matchAll(/^import (?!type )[^;]*? from '(\.[^']+\.ts)'/gm))
+    importedTestModules(join(dirname(path), relative), found);
+  return found;
+}
