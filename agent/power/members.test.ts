@@ -30,7 +30,7 @@ it.each([
     const answers: string[] = [];
     await rack.run(async (open, entry, { stop }) => {
       const observation = rack.machines.observe(entry.address);
-      const { gates = [] } = memberGates(open, { entry, observation }, { isKubeThere: true, offlineBecause });
+      const { gates = [] } = memberGates(open, { entry, observation }, { isKubeThere: true }, { offlineBecause });
       answers.push((await askGates(gates, { observation }, stop)).kind);
       return undefined;
     }, 'node-1');

@@ -35,7 +35,8 @@ export async function membersAmong(
 export function memberGates(
   { cluster, claim, watch, options, ports }: OpenRack,
   { entry, observation }: Member,
-  { isKubeThere, offlineBecause }: { readonly isKubeThere: boolean } & Partial<Pick<Allowances, 'offlineBecause'>>,
+  { isKubeThere }: { readonly isKubeThere: boolean },
+  policy: Pick<Allowances, 'offlineBecause'> = { offlineBecause: undefined },
 ): Pick<SwitchOff<{ observation: TalosObservation }>, 'gates' | 'look'> {
   const { name, role } = entry;
   const { spec } = options.rackFile;
@@ -48,7 +49,7 @@ export function memberGates(
   const gates: Gate<{ observation: TalosObservation }>[] = [];
   // Of one that is silent nobody can read the disks; that is what its name is typed for.
   if (isKubeThere && observation !== undefined)
-    gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause }));
+    gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause: policy.offlineBecause }));
   if (role === 'controlplane') gates.push(etcdMajorityGate({ name, askEtcd, outageBecause: undefined }));
   if (isKubeThere) gates.push(neighboursGate([name], kube), claim.gate);
   if (observation === undefined) return { gates };

@@ -51,7 +51,7 @@ async function propose(
   const entries = switched.map(({ entry }) => entry);
   const members = wish === 'on' ? [] : await membersAmong(rack, entries);
   const isKubeThere = members.length > 0 && (await isKubernetesThere(rack));
-  const planNow = () => planPower(rack, { switched, members, wish, isKubeThere, offlineBecause });
+  const planNow = () => planPower(rack, { switched, members, wish, isKubeThere }, { offlineBecause });
   const view = await viewPlan(
     { spec: { ...spec, machines: entries }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     planNow(),
@@ -74,7 +74,7 @@ async function propose(
   };
 }
 
-interface PowerPlan extends Pick<Allowances, 'offlineBecause'> {
+interface PowerPlan {
   readonly switched: readonly Switched[];
   readonly members: readonly Member[];
   readonly wish: PowerWish;
@@ -82,9 +82,13 @@ interface PowerPlan extends Pick<Allowances, 'offlineBecause'> {
 }
 
 /** Members of the cluster go down one after another, each only while the others can do without it. */
-function planPower(rack: OpenRack, { switched, members, wish, isKubeThere, offlineBecause }: PowerPlan): Plan {
+function planPower(
+  rack: OpenRack,
+  { switched, members, wish, isKubeThere }: PowerPlan,
+  policy: Pick<Allowances, 'offlineBecause'>,
+): Plan {
   const { clock } = rack.ports;
-  const site = { spec: rack.options.rackFile.spec, kube: rack.cluster.kube };
+  const deps = { spec: rack.options.rackFile.spec, kube: rack.cluster.kube };
   const claimed = isKubeThere ? [rack.claim.step] : [];
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
@@ -96,12 +100,12 @@ function planPower(rack: OpenRack, { switched, members, wish, isKubeThere, offli
       ...{ name: entry.name, power, clock },
       how: member?.observation === undefined ? 'hard' : 'gently',
       after: member === undefined ? [] : before,
-      ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere, offlineBecause })),
+      ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere }, policy)),
     });
     const on = wish === 'cycle' ? [switchOn({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
     // One that was silent may be out of service, and then gets no satellite before `recover`.
     const comesBack = isKubeThere && member?.observation !== undefined;
-    const whole = comesBack ? on.flatMap(({ id }) => volumesAfterReturn(entry.name, site, [id])) : [];
+    const whole = comesBack ? on.flatMap(({ id }) => volumesAfterReturn(entry.name, deps, [id])) : [];
     const own = [off, ...on, ...whole];
     if (member !== undefined) before = own.slice(-1).map(({ id }) => id);
     return own;

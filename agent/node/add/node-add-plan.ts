@@ -32,10 +32,10 @@ const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly Mac
  * etcd can take more machines: all control planes that are installed vote, be it that an earlier run was ended before they did,
  * and are well. Only reads, and is asked before the operator is.
  */
-export function etcdReadyPlan(site: InstallSite, added: readonly MachineSpec[]): Plan {
-  const { members, health } = etcdOf(site, added);
+export function etcdReadyPlan(deps: InstallSite, added: readonly MachineSpec[]): Plan {
+  const { members, health } = etcdOf(deps, added);
   const joined = members.map((entry) =>
-    joinMember(entry.name, { after: [], ask: (signal) => site.etcdCluster(members, signal), isLast: false }),
+    joinMember(entry.name, { after: [], ask: (signal) => deps.etcdCluster(members, signal), isLast: false }),
   );
   const ready = awaitGate(health(members, added.map(({ name }) => name).join(', ') || 'A new machine'), {
     id: 'etcd-ready',
@@ -50,16 +50,16 @@ export function etcdReadyPlan(site: InstallSite, added: readonly MachineSpec[]):
  * More machines for a cluster that runs, which has something to lose. Control planes come one after another, each only while
  * etcd is healthy and after the one before it votes. Workers come together. Nothing is ever bootstrapped here.
  */
-export function nodeAddPlan(site: InstallSite, added: readonly MachineSpec[]): Plan {
-  const { spec, machine, vitals, talosconfig, kube } = site;
-  const { members, joining, health } = etcdOf(site, added);
-  const steps = [...etcdReadyPlan(site, added)];
+export function nodeAddPlan(deps: InstallSite, added: readonly MachineSpec[]): Plan {
+  const { spec, machine, vitals, talosconfig, kube } = deps;
+  const { members, joining, health } = etcdOf(deps, added);
+  const steps = [...etcdReadyPlan(deps, added)];
   let before = 'etcd-ready';
   for (const [index, entry] of joining.entries()) {
     const known = [...members, ...joining.slice(0, index)];
     const join = joinMember(entry.name, {
       after: [installStepId(entry.name)],
-      ask: (signal) => site.etcdCluster([...known, entry], signal),
+      ask: (signal) => deps.etcdCluster([...known, entry], signal),
     });
     const install = installMachine(machine(entry.name));
     const gates = [health(known, entry.name), ...(install.gates ?? [])];
@@ -79,9 +79,9 @@ export function nodeAddPlan(site: InstallSite, added: readonly MachineSpec[]): P
     ...steps,
     ...healthy,
     // It names every control plane, so that it works while one of them is away.
-    { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [site.ownClock] },
+    { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [deps.ownClock] },
     checkApi({ kube, after: [before] }),
     ...(added.length === 0 ? [] : [checkNodes({ kube, spec, machines: added, after: ['kubernetes-api', ...ends] })]),
-    ...added.flatMap(({ name }) => volumesAfterInstall(name, site, ['nodes'])),
+    ...added.flatMap(({ name }) => volumesAfterInstall(name, deps, ['nodes'])),
   ];
 }

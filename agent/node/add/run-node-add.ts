@@ -58,15 +58,15 @@ export async function proposeNodeAdd(
       .filter((one) => !added.includes(one))
       .map(({ name }) => name),
   );
-  const narrow = (site: InstallSite): InstallSite => ({
-    ...site,
-    spec: { ...site.spec, machines: site.spec.machines.filter(({ name }) => !staysOut.has(name)) },
+  const narrow = (deps: InstallSite): InstallSite => ({
+    ...deps,
+    spec: { ...deps.spec, machines: deps.spec.machines.filter(({ name }) => !staysOut.has(name)) },
   });
   const names = added.map(({ name }) => name);
   const proposal = await proposeInstall(rack, {
     ...wish,
     overrides: parseOverrides({ overrides: wish.overrides, rackFile: rack.options.rackFile }),
-    planOf: (site) => withPredecessorGates(rack, nodeAddPlan(narrow(site), added)),
+    planOf: (deps) => withPredecessorGates(rack, nodeAddPlan(narrow(deps), added)),
     // One that runs already may be away; whether etcd can do without it is asked below.
     concerns: (machine) => names.includes(machine),
     done: added.length === 0 ? 'nothing to add' : `${names.join(', ')} joined the cluster`,

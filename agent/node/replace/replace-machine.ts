@@ -79,7 +79,7 @@ async function isOldThere(rack: OpenRack, entry: MachineSpec): Promise<boolean> 
   if (!isToBeRemoved({ ...slot, isAlive, isRemoved: isRemoved(rack, entry.name) })) return false;
   if (slot.past.isConfirmed) return true;
   // It is remembered as removed: whether that has come to its end shows without listening to it for a minute.
-  const site = removeDeadSite(rack, entry, { isKubeThere: await isKubernetesThere(rack) });
-  const rest = removeDeadPlan(site).filter(({ id }) => !/^(silent|backup|claim)/.test(id));
+  const deps = removeDeadSite(rack, entry, { isKubeThere: await isKubernetesThere(rack) });
+  const rest = removeDeadPlan(deps).filter(({ id }) => !/^(silent|backup|claim)/.test(id));
   return (await checkPlan(rest, journal, options.stop)).open.length > 0;
 }

@@ -33,7 +33,7 @@ function planFor(given: Partial<typeof usual>) {
   return resetPlan({
     ...{ entry, etcd: {}, isRunning: true, kube: isKubeThere ? kube : undefined },
     claim: { step: { id: 'claim' }, gate: { check: async () => pass } },
-    copies: copiesGate({ entry, find, kube, clock, offlineBecause }),
+    copies: copiesGate(entry, { find, kube, clock }, { offlineBecause }),
     machine: {
       find,
       approved: 'serial sda',

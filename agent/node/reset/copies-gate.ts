@@ -5,6 +5,7 @@ import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
 import { drbdDevices } from '../../disruption/gates/drbd-devices.ts';
 import { type DrbdGate, drbdGate } from '../../disruption/gates/drbd-gate.ts';
 import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
@@ -17,21 +18,24 @@ const wouldBeLost = defineFault<{ name: string; volumes: readonly string[] }>('a
   remedy: () => 'Give each a copy on another machine, or delete it, and run the same command again.',
 });
 
-interface CopiesGate extends Omit<DrbdGate, 'name'> {
-  readonly entry: MachineSpec;
+interface CopiesGateDeps extends Pick<DrbdGate, 'kube' | 'clock'> {
   readonly find: FindMachine;
 }
 
 /** The gate of a reboot, for a machine whose system disk is wiped: no word of the operator gives up a last copy that may lie there. */
-export function copiesGate({ entry, find, ...site }: CopiesGate): Gate {
+export function copiesGate(
+  entry: MachineSpec,
+  { find, kube, clock }: CopiesGateDeps,
+  policy: Pick<Allowances, 'offlineBecause'>,
+): Gate {
   const { name } = entry;
-  const gate = drbdGate({ ...site, name });
+  const gate = drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause });
   return {
     ...gate,
     async check(_found, signal) {
       const observation = await find(entry, signal);
       if (observation.mode === 'maintenance') return pass;
-      const [reading, local] = await site.kube((client) =>
+      const [reading, local] = await kube((client) =>
         Promise.all([readStorage(client, signal), readLocalVolumes(client, name, signal)]),
       );
       if (local.length > 0 && !isSystemDiskBare(observation)) return stop(wouldBeLost({ name, volumes: local }));

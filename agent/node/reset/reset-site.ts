@@ -5,6 +5,7 @@ import { isOutOfReach, removeMember } from '../../../rack/access/remove-member.t
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import type { Allowances } from '../../disruption/gates/allowances.ts';
 import { backupSite } from '../../etcd/backup/backup-site.ts';
 import { copiesGate } from './copies-gate.ts';
 import type { ResetSite } from './reset-plan.ts';
@@ -17,13 +18,12 @@ export function resetSite(
     isKubeThere,
     isRunning,
     approved,
-    offlineBecause,
   }: {
     readonly isKubeThere: boolean;
     readonly isRunning: boolean;
     readonly approved: DiskId | undefined;
-    readonly offlineBecause?: string | undefined;
   },
+  policy: Pick<Allowances, 'offlineBecause'> = { offlineBecause: undefined },
 ): ResetSite {
   const { memory, watch, cluster, claim, options } = rack;
   const { name } = entry;
@@ -36,7 +36,7 @@ export function resetSite(
     kube: isKubeThere ? kube : undefined,
     isRunning,
     claim,
-    copies: copiesGate({ entry, find, kube, offlineBecause, clock: rack.ports.clock }),
+    copies: copiesGate(entry, { find, kube, clock: rack.ports.clock }, policy),
     backup: backupSite(rack),
     etcd: {
       async own(signal) {

@@ -70,8 +70,8 @@ export async function proposeReset(
   const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
   const isKubeThere = await isKubernetesThere(rack);
   const isRunning = talos?.mode !== 'maintenance';
-  const site = resetSite(rack, entry, { isKubeThere, isRunning, approved, offlineBecause });
-  const plan = resetPlan({ ...site, copies: tighten(site.copies) });
+  const deps = resetSite(rack, entry, { isKubeThere, isRunning, approved }, { offlineBecause });
+  const plan = resetPlan({ ...deps, copies: tighten(deps.copies) });
   const spec = { ...rackFile.spec, machines: [entry] };
   const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
   return {

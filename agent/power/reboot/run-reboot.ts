@@ -43,7 +43,8 @@ export function isRebooting(journal: Pick<Journal, 'pastOf'>, name: string): boo
 export function rebootPlan(
   rack: OpenRack,
   entry: MachineSpec,
-  { isEmptying = false, offlineBecause }: Partial<Allowances> & { readonly isEmptying?: boolean } = {},
+  { isEmptying = false }: { readonly isEmptying?: boolean } = {},
+  policy: Pick<Allowances, 'offlineBecause'> = { offlineBecause: undefined },
 ): Plan {
   const { cluster, claim, watch, options } = rack;
   const { spec } = options.rackFile;
@@ -51,31 +52,30 @@ export function rebootPlan(
   const { controlPlanes, backup } = memberSite(rack);
   const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
   const find = machineFinder({ spec, ...watch });
-  const site = {
-    spec,
-    cluster,
-    claim,
-    askEtcd,
-    find,
-    clock: rack.ports.clock,
-    offlineBecause,
-    outageBecause: undefined,
-  };
+  const { clock } = rack.ports;
   const askRest = async (signal: AbortSignal) =>
     (await isCutOff(cluster, entry, signal))
       ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
       : askEtcd(signal);
   const gates = [
-    ...goingDownGates(entry, { ...site, askEtcd: askRest }),
+    ...goingDownGates(entry, {
+      spec,
+      cluster,
+      claim,
+      clock,
+      askEtcd: askRest,
+      offlineBecause: policy.offlineBecause,
+      outageBecause: undefined,
+    }),
     ...(isEmptying ? [noMemberGate(name, askEtcd)] : []),
   ];
   return inSequence([
     claim.step,
     backUpFirst({ ...backup, after: [] }),
-    ...emptyMachine(entry, site, []),
+    ...emptyMachine(entry, { spec, cluster }, []),
     rebootMachine({ entry, find, talos: cluster.talos, gates, isEmptying }),
     joinMember(name, { after: [], ask: askEtcd }),
-    settleUpgrade({ ...site, entry, after: [] }),
+    settleUpgrade({ entry, spec, cluster, find, askEtcd, clock, after: [] }),
     { ...uncordonAfterUpgrade(name, cluster.kube, []), id: backStepId(name) },
     ...volumesAfterReturn(name, { spec, kube: cluster.kube }, []),
   ]);
@@ -93,7 +93,7 @@ export const runReboot = (
     const isEmptying = await hasVoidData(rack, entry);
     // A boot that has not helped is not the one that is needed.
     const isAnew = isEmptying || !isRebooting(journal, name);
-    const plan = rebootPlan(rack, entry, { isEmptying, offlineBecause });
+    const plan = rebootPlan(rack, entry, { isEmptying }, { offlineBecause });
     const losing = isEmptying
       ? { names: [name], does: 'wipes the data of etcd, and with EPHEMERAL what pods keep there, on' }
       : undefined;

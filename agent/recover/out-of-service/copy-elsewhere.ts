@@ -8,8 +8,8 @@ import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { awaitWhole } from '../../storage/repair/await-whole.ts';
 import { copyStep } from '../../storage/repair/propose-repairs.ts';
-import { notMended } from '../../storage/repair/repair-faults.ts';
 import { repairDeps } from '../../storage/repair/repair-deps.ts';
+import { notMended } from '../../storage/repair/repair-faults.ts';
 import { judgeAbsence, type Shortage, withoutNode } from './judge-absence.ts';
 
 /** What volumes lack now without this machine. Fault `agent/no-linstor`. */
@@ -26,13 +26,13 @@ export async function copyElsewhere(
   { approval }: { readonly approval: Approval },
 ): Promise<RunOutcome> {
   const { name } = entry;
-  const site = repairDeps(rack);
-  const others = { ...site, read: async (signal: AbortSignal) => withoutNode(await site.read(signal), name) };
+  const deps = repairDeps(rack);
+  const others = { ...deps, read: async (signal: AbortSignal) => withoutNode(await deps.read(signal), name) };
   const shortages = await readShortages(rack, name);
   const plan = shortages
     .filter(({ orders, reasons }) => orders.length > 0 || reasons.length === 0)
     .flatMap(({ resource, orders }) =>
-      inSequence([...orders.map((order) => copyStep(order, site)), awaitWhole(resource, others, [])]),
+      inSequence([...orders.map((order) => copyStep(order, deps)), awaitWhole(resource, others, [])]),
     );
   const troubles = shortages.flatMap(({ reasons }) => reasons);
   for (const trouble of troubles)

@@ -40,10 +40,10 @@ export const etcdCorrupt: RecoveryCase = {
           'Leave the alarm as it is. talosctl logs etcd on the leader has the hash of each member: let those leave that differ from the majority (talosctl etcd leave), then talosctl etcd alarm disarm and rackwright recover.',
       });
     const { id, seat } = culprit;
-    const site = memberSite(rack);
-    const machines = site.controlPlanes.filter(({ name }) => name === machine);
+    const deps = memberSite(rack);
+    const machines = deps.controlPlanes.filter(({ name }) => name === machine);
     const entry = seat?.voice === undefined ? undefined : machines[0];
-    const plan = corruptMemberPlan({ id, entry, name: machine ?? `the member ${id.toString(16)}` }, site);
+    const plan = corruptMemberPlan({ id, entry, name: machine ?? `the member ${id.toString(16)}` }, deps);
     const losing = { names: machines.map(({ name }) => name), does: 'gives up the data of etcd on' };
     const proposal = await proposeSteps(rack, plan, {
       machines,

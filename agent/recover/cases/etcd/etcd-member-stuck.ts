@@ -28,11 +28,11 @@ export const etcdMemberStuck: RecoveryCase = {
     );
   },
   async recover(rack, { machine }, { approval }, facts) {
-    const site = memberSite(rack);
+    const deps = memberSite(rack);
     const seat = stuckOf(facts);
-    const machines = site.controlPlanes.filter(({ name }) => name === machine);
+    const machines = deps.controlPlanes.filter(({ name }) => name === machine);
     const losing = { names: machines.map(({ name }) => name), does: 'gives up the data of etcd on' };
-    const plan = seat === undefined ? [] : stuckMemberPlan(seat, site);
+    const plan = seat === undefined ? [] : stuckMemberPlan(seat, deps);
     const proposal = await proposeSteps(rack, plan, {
       machines,
       approval,
