@@ -11,13 +11,16 @@ import { findNewestBackup } from '../etcd/backup/list-backups.ts';
 import { settleBackup } from '../etcd/backup/settle-backup.ts';
 
 const hour = minutes(60);
-/** After one that failed. */
+/** Delay after a failed backup or restore test. */
 const tryAgainAfter: Millis = minutes(15);
-/** The clock of this computer may be set while we sleep. */
+/** Caps each sleep, because the system clock may be changed in the meantime. */
 const longestSleep: Millis = minutes(15);
 const drillEvery = 7 * 24 * hour;
 
-/** Backs up a rack as often as its rack file says, until the signal aborts, and tries the newest one once a week. Never throws for what others do. */
+/**
+ * Takes etcd backups on the rack file's schedule until the signal aborts, and runs a restore test on the newest one
+ * once a week. External failures are reported as events, never thrown.
+ */
 export async function keepBackups(
   rack: OpenRack,
   ports: Pick<DrillPorts, 'inScratchFolder'>,
@@ -28,14 +31,14 @@ export async function keepBackups(
   const { spec } = options.rackFile;
   const { emit, stateDirectory } = options;
   if (spec.backups === undefined) {
-    emit({ type: 'plan.doubted', reason: 'The rack file does not speak of backups, so that none are taken.' });
+    emit({ type: 'plan.doubted', reason: 'The rack file has no backups section, so no scheduled backups are taken.' });
     return;
   }
   const every = spec.backups.everyHours * hour;
   const since = (at: string | undefined) => clock.now().getTime() - (parseTimestamp(at ?? '') ?? 0);
   const of = { rack: spec.name, folder: backupsIn(stateDirectory) };
   const isOver = () => signal.aborted;
-  /** The backup that was tried, or could not be. */
+  /** Path of the last backup for which a restore test was considered, whatever its result. */
   let tried: string | undefined;
   while (!isOver()) {
     const newest = await findNewestBackup(of, rackPorts);
@@ -89,4 +92,4 @@ async function backUpOnce(rack: OpenRack, signal: AbortSignal): Promise<void> {
   );
 }
 
-const told = { copied: 'is the copy of that backup', removed: 'was an old backup, and is removed' } as const;
+const told = { copied: 'backup copy', removed: 'removed old backup' } as const;

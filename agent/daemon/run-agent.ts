@@ -8,13 +8,13 @@ import { tellWebhook } from './tell-webhook.ts';
 import { watchCluster } from './watch-cluster.ts';
 
 export interface AgentOptions extends RackOptions {
-  /** How the cluster is, and whether it is as the rack file says. */
+  /** Returns the cluster's status lines, including drift from the rack file. */
   readonly look: () => Promise<readonly StatusLine[]>;
 }
 
 /**
- * Looks after a cluster until somebody leaves, or wants to work on the rack himself: answers machines that boot, watches, and takes backups.
- * Writes on no machine. Never throws.
+ * Runs the long-lived agent: answers boot requests, monitors the cluster and takes backups. Stops when interrupted or
+ * when another command needs the rack. Changes nothing on any machine. Never throws.
  */
 export const runAgent = (
   options: AgentOptions,
@@ -30,6 +30,6 @@ export const runAgent = (
         watchCluster({ look, tell, emit, clock: ports.clock, signal }),
         keepBackups(rack, ports, signal),
       ]);
-      return { kind: 'done', what: 'looks after the cluster no more' };
+      return { kind: 'done', what: 'agent stopped' };
     },
   }));

@@ -3,16 +3,18 @@ import type { StatusLine } from '../../core/status-line.ts';
 import { changeOf, steadyTroubles } from './steady-troubles.ts';
 
 const line = (says: string): StatusLine => ({ severity: 'warning', part: 'machines', kind: 'machine-silent', says });
-const [one, other] = [line('cp-1 is silent.'), line('cp-2 is silent.')];
+const [one, other] = [line('cp-1 is unreachable.'), line('cp-2 is unreachable.')];
 
-it('tells a trouble when it was seen twice in a row, and its end when it was missed twice', () => {
+it('reports a problem after two consecutive polls, and resolves it after two polls without it', () => {
   const looks = [[one], [], [one], [one, other], [other], [one], [], []];
   let told: readonly StatusLine[] = [];
   const after = looks.map((now, at) => (told = steadyTroubles(told, looks[at - 1] ?? [], now)));
   expect(after).toEqual([[], [], [], [one], [other, one], [one, other], [one], []]);
 });
 
-it('takes a span that has grown for the same trouble, and another machine for another', () => {
-  expect(changeOf([line('A certificate ends in 29 days.')], [line('A certificate ends in 28 days.')])).toBeUndefined();
+it('treats a changed duration as the same problem, and another machine as a new one', () => {
+  expect(
+    changeOf([line('A certificate expires in 2 days.')], [line('A certificate expires in 1 day.')]),
+  ).toBeUndefined();
   expect(changeOf([one], [other])).toEqual({ begun: [other], over: [one] });
 });

@@ -1,11 +1,11 @@
 import type { StatusLine } from '../../core/status-line.ts';
 
-/** Spans change all the time, and are the same trouble. */
-const keyOf = ({ kind, says }: StatusLine) => `${kind} ${says.replaceAll(/\d+(?= (days?|hours?|minutes?)\b)/g, '')}`;
+/** Identifies a problem across polls. Durations are ignored, because they change while the problem stays the same. */
+const keyOf = ({ kind, says }: StatusLine) => `${kind} ${says.replaceAll(/\d+ (day|hour|minute)s?\b/g, '$1')}`;
 
 /**
- * The troubles that somebody is told of: each begins when it was seen at two looks in a row, and is over when it was seen at neither of two.
- * A machine that was late once wakes nobody.
+ * Debounces problems: one is reported once two consecutive polls have seen it, and resolved once two consecutive polls
+ * have not. A single slow response therefore raises no alert.
  */
 export function steadyTroubles(
   told: readonly StatusLine[],
@@ -24,7 +24,7 @@ export interface TroubleChange {
   readonly over: readonly StatusLine[];
 }
 
-/** What has changed from one set of troubles to the next; `undefined` when nothing has. */
+/** Returns the problems that started and were resolved between two sets, or `undefined` if there are none. */
 export function changeOf(before: readonly StatusLine[], after: readonly StatusLine[]): TroubleChange | undefined {
   const without = (lines: readonly StatusLine[], others: readonly StatusLine[]) => {
     const keys = new Set(others.map(keyOf));

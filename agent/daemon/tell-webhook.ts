@@ -8,19 +8,22 @@ const patience = seconds(10);
 
 const notTaken = defineFault<{ url: string; status: number }>('agent/webhook-refused', {
   kind: 'environment',
-  title: ({ url, status }) => `${url} was told of troubles and answers ${status}`,
-  state: () => 'It is told again.',
-  remedy: () => 'Look at agent.webhook of the rack file.',
+  title: ({ url, status }) => `Webhook ${url} responded with HTTP ${status}`,
+  state: () => 'The notification will be retried.',
+  remedy: () => 'Check agent.webhook in the rack file.',
 });
 
 export interface Webhook {
   readonly url: string;
   readonly rack: string;
-  /** What it was told is kept there, so that it is not told again by the next run. */
+  /** Stores the problems already delivered, so that a restarted agent does not send them again. */
   readonly stateDirectory: string;
 }
 
-/** Tells the webhook what has changed since it last answered with 2xx, in one POST. Faults `agent/webhook-refused`, `platform/http-unanswered`. */
+/**
+ * Sends the webhook one POST with everything that changed since its last 2xx response. Faults: `agent/webhook-refused`,
+ * `platform/http-unanswered`.
+ */
 export async function tellWebhook(
   { url, rack, stateDirectory }: Webhook,
   troubles: readonly StatusLine[],
@@ -41,13 +44,13 @@ export async function tellWebhook(
   await files.writeAtomically(path, JSON.stringify(troubles), 0o600);
 }
 
-/** Chats show this key of it, and pass over the others. */
+/** Builds the payload's `text` field, which chat services display while ignoring the other fields. */
 const textOf = (rack: string, { begun, over }: TroubleChange): string =>
   [
     ...begun.map(
       ({ severity, says, next }) => `${rack}: ${severity}: ${says}${next === undefined ? '' : ` → ${next}`}`,
     ),
-    ...over.map(({ says }) => `${rack}: over: ${says}`),
+    ...over.map(({ says }) => `${rack}: resolved: ${says}`),
   ].join('\n');
 
 async function readTold(path: string, files: Pick<Files, 'readText'>): Promise<readonly StatusLine[]> {

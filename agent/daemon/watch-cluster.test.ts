@@ -11,10 +11,10 @@ import { watchCluster } from './watch-cluster.ts';
 
 const silent: StatusLine = {
   ...{ severity: 'warning', part: 'machines', kind: 'machine-silent' },
-  ...{ says: 'cp-2 is silent.', next: 'rackwright recover' },
+  ...{ says: 'cp-2 is unreachable.', next: 'rackwright recover' },
 };
 
-/** Watches for as many looks as there are; the webhook answers with these codes, one after another. */
+/** Runs one poll per given result. The webhook responds with the given status codes in order. */
 async function watch(looks: readonly (readonly StatusLine[])[], answers: number[], files = new MemoryFiles()) {
   const clock = new VirtualClock();
   const leaving = new AbortController();
@@ -41,18 +41,18 @@ async function watch(looks: readonly (readonly StatusLine[])[], answers: number[
   return { events: events.map((event) => ('isOver' in event ? event.isOver : event.type)), told, files };
 }
 
-it('tells the webhook again until it has understood, and then no more, also after a new start', async () => {
+it('retries the webhook until it accepts, and does not resend after a restart', async () => {
   const first = await watch([[silent], [silent], [silent], [silent], []], [503]);
   expect(first.events).toEqual([false, 'plan.doubted']);
   expect(first.told.map(({ text }) => text)).toEqual(
-    Array.from({ length: 2 }, () => 'rack-7: warning: cp-2 is silent. → rackwright recover'),
+    Array.from({ length: 2 }, () => 'rack-7: warning: cp-2 is unreachable. → rackwright recover'),
   );
   const second = await watch([[silent], [silent], [], [], []], [], first.files);
   expect(second.events).toEqual([false, true]);
-  expect(second.told.map(({ text }) => text)).toEqual(['rack-7: over: cp-2 is silent.']);
+  expect(second.told.map(({ text }) => text)).toEqual(['rack-7: resolved: cp-2 is unreachable.']);
 });
 
-it('warns of a certificate 60, 30 and 7 days before its end, and on no other day', async () => {
+it('warns 60, 30 and 7 days before a certificate expires, and on no other day', async () => {
   const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: '', talosconfig: '' });
   const looks = Array.from({ length: 70 }, (_, at) => 70 - at).flatMap((daysLeft) => {
     const lines = judgeCluster({ ...well, certificates: [{ name: 'CA', daysLeft, verdict: 'good' }] }, next);

@@ -6,20 +6,23 @@ import { type Millis, seconds } from '../../core/values/millis.ts';
 import { isTrouble } from '../status/judge-cluster.ts';
 import { changeOf, steadyTroubles } from './steady-troubles.ts';
 
-/** A trouble is told after two looks. */
+/** Poll interval. A problem is reported after two polls. */
 const lookEvery: Millis = seconds(30);
 
 export interface WatchCluster {
-  /** Every line of `rackwright status`, and what else is watched. */
+  /** Returns every line of `rackwright status`, plus anything else that is monitored. */
   readonly look: () => Promise<readonly StatusLine[]>;
-  /** Is given all troubles at each look, and finds out itself what is new to others. */
+  /** Receives all current problems on each poll, and works out itself which ones it has not delivered yet. */
   readonly tell?: ((troubles: readonly StatusLine[]) => Promise<void>) | undefined;
   readonly emit: Emit;
   readonly clock: Pick<Clock, 'sleep'>;
   readonly signal: AbortSignal;
 }
 
-/** Looks at a cluster until the signal aborts, and tells what begins to be wrong and what is well again. Never throws for what others do. */
+/**
+ * Polls the cluster until the signal aborts, and reports problems as they start and are resolved. External failures are
+ * reported as events, never thrown.
+ */
 export async function watchCluster({ look, tell, emit, clock, signal }: WatchCluster): Promise<void> {
   let shown: readonly StatusLine[] = [];
   let before: readonly StatusLine[] | undefined;
@@ -46,10 +49,10 @@ export async function watchCluster({ look, tell, emit, clock, signal }: WatchClu
   }
 }
 
-/** A certificate with two months left fails no `status`, and its first warning is due all the same. */
+/** Includes the 60-day certificate notice: it does not fail `status`, but the first expiry warning is due then. */
 const isNews = (line: StatusLine) => isTrouble(line) || line.kind === 'certificate-ends';
 
-/** Nothing is known, which is not well. */
+/** A failed poll is itself a critical problem: an unknown status must not pass for healthy. */
 const unknownStatus = (thrown: unknown): readonly StatusLine[] => [
   { severity: 'critical', part: 'journal', kind: 'status-unknown', says: `${faultFrom(thrown).message}.` },
 ];
