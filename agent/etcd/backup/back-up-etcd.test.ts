@@ -28,11 +28,11 @@ interface Member extends Partial<Pick<Status, 'leader' | 'errors' | 'isLearner' 
   readonly snapshot?: Uint8Array;
 }
 
-/** Members of etcd as they answer; who is not named does not. Notes who was asked for a snapshot. */
+/** Fakes etcd members; any that is not listed is unreachable. Records which ones were asked for a snapshot. */
 const membersOf = (members: Readonly<Record<string, Member>>, asked: string[] = []): AskMember =>
   (({ name }, use) => {
     const member = members[name];
-    if (member === undefined) return Promise.reject(new Error(`${name} is silent`));
+    if (member === undefined) return Promise.reject(new Error(`${name} is unreachable`));
     const status = { errors: [], isLearner: false, raftAppliedIndex: 1n, ...member } as unknown as Status;
     return use({
       etcdStatus: async () => status,
@@ -58,7 +58,7 @@ describe('backUpEtcd', () => {
   });
   afterEach(() => rm(folder, { recursive: true, force: true }));
 
-  it('leaves one sealed file, for its owner alone, and says what is in it', async () => {
+  it('writes one encrypted, owner-only file and describes its contents', async () => {
     const backup = await take(membersOf({ 'cp-1': { leader: 1n } }));
     expect(backup).toMatchObject({ revision: 8, keys: 7, members: [{ name: 'cp-1' }], from: { isHealthy: true } });
     expect(await readdir(folder)).toEqual([backup.path.slice(folder.length + 1)]);
@@ -70,7 +70,7 @@ describe('backUpEtcd', () => {
     ]);
   });
 
-  it('takes it from a healthy member first, and from whoever answers when there is no quorum', async () => {
+  it('prefers a healthy member, and uses any reachable member without quorum', async () => {
     const asked: string[] = [];
     const learner = { leader: 1n, isLearner: true, raftAppliedIndex: 9n };
     await take(
@@ -78,11 +78,11 @@ describe('backUpEtcd', () => {
     );
     const alone = await take(membersOf({ 'cp-1': { raftAppliedIndex: 5n }, 'cp-2': { raftAppliedIndex: 7n } }, asked));
     expect([asked, alone.from.isHealthy]).toEqual([['cp-3', 'cp-2'], false]);
-    // Both were taken in the same second.
+    // Both backups were taken in the same second.
     expect(await readdir(folder)).toHaveLength(2);
   });
 
-  it('asks the next member when what came is damaged, and leaves no file when none has a whole one', async () => {
+  it('tries the next member after a damaged snapshot, and leaves no file if all are damaged', async () => {
     const damaged = { leader: 1n, snapshot: real.subarray(0, 12_000) };
     expect(await take(membersOf({ 'cp-1': damaged, 'cp-2': { leader: 1n } }))).toMatchObject({
       from: { entry: { name: 'cp-2' } },
@@ -91,12 +91,12 @@ describe('backUpEtcd', () => {
     await nodeFiles.makeDirectory(folder, 0o700);
     await expect(take(membersOf({ 'cp-1': damaged }))).rejects.toMatchObject({
       code: 'cluster/etcd-snapshot-damaged',
-      message: expect.stringContaining('What etcd on cp-1 sent') as string,
+      message: expect.stringContaining('The etcd snapshot from cp-1') as string,
     });
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it('tells a backup that was changed or is sealed to another identity from those that are whole', async () => {
+  it('distinguishes intact backups from modified ones and those encrypted to another identity', async () => {
     const { path } = await take(membersOf({ 'cp-1': { leader: 1n } }));
     const sealed = await readFile(path);
     await nodeFiles.writeAtomically(join(folder, 'rack-7-etcd-20200101T000000Z.db.age'), sealed.subarray(0, -9), 0o600);
@@ -107,7 +107,7 @@ describe('backUpEtcd', () => {
     expect(await checkBackups(of, [await createSealIdentity()], ports)).toMatchObject([locked, locked]);
   });
 
-  it('removes what no rule keeps, and touches nothing of another rack', async () => {
+  it('prunes backups past retention and leaves those of other racks alone', async () => {
     const names = ['rack-7-etcd-20260101T000000Z.db.age', 'rack-7-etcd-20260301T000000Z.db.age', 'notes.txt'];
     const others = ['rack-7-b-etcd-20250101T000000Z.db.age', 'rack-7-etcd-20250101T000000Z.db.age.draft'];
     for (const name of [...names, ...others]) await nodeFiles.writeAtomically(join(folder, name), '', 0o600);

@@ -14,7 +14,10 @@ export interface EtcdBackup extends EtcdSnapshot {
   readonly from: SnapshotSource;
 }
 
-/** Takes a snapshot of etcd and keeps it. Of several control planes the next is asked when one fails; the fault is that of the first. */
+/**
+ * Takes an etcd snapshot and stores it as a backup. If a control plane fails, the next one is tried; if all fail, the
+ * first fault is thrown.
+ */
 export async function backUpEtcd(job: BackupJob, ports: BackupPorts & { readonly clock: Clock }): Promise<EtcdBackup> {
   const controlPlanes = job.spec.machines.filter(({ role }) => role === 'controlplane');
   let first: Fault | undefined;
@@ -29,5 +32,5 @@ export async function backUpEtcd(job: BackupJob, ports: BackupPorts & { readonly
       if (job.signal.aborted) break;
     }
   }
-  throw first ?? new Error('a rack file has a control plane');
+  throw first ?? new Error('the rack file has no control plane');
 }

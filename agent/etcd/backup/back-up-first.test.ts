@@ -8,7 +8,7 @@ import { backUpFirst } from './back-up-first.ts';
 import { backupNameOf } from './backup-name.ts';
 import { backupSite } from './backup-site.ts';
 
-it('backs up unless that was done a moment ago, and takes one that took long for fresh', async () => {
+it('takes a backup unless a recent one exists, and accepts one that took long to finish', async () => {
   const clock = new VirtualClock();
   let newest: string | undefined;
   const make = () =>
@@ -30,7 +30,7 @@ it('backs up unless that was done a moment ago, and takes one that took long for
   expect(await ask(make())).toEqual({ kind: 'done' });
 });
 
-it('takes none for fresh that a wrong clock has named after a time to come', async () => {
+it('does not count a future-dated backup as recent', async () => {
   const largeFiles = { list: async () => [backupNameOf(spec.name, new Date('2099-01-01'))] };
   const rack = {
     options: { rackFile: { spec }, stateDirectory: '/' },

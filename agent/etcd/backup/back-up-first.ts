@@ -11,23 +11,23 @@ export interface BackUpFirst {
   readonly clock: Pick<Clock, 'now'>;
 }
 
-/** So old a backup may be when something begins that cannot be taken back: it has what a run had that was broken off. */
+/** Maximum age of a backup before an irreversible operation. Long enough to reuse the backup of an interrupted run. */
 const freshFor = minutes(15);
 
-/** There is a backup of etcd, read back, from right before what comes after it. */
+/** Step that ensures a recent, verified etcd backup exists before the steps that follow. */
 export function backUpFirst({ after, newest, take, clock }: BackUpFirst): Step {
-  // A large one takes longer than it counts as fresh: what was begun in this run is from this run.
+  // Age is measured from the first check, because a large backup can take longer than `freshFor`.
   let begun: number | undefined;
   return {
     id: 'backup-etcd',
-    title: 'Back up etcd first',
+    title: 'Back up etcd',
     after,
-    // For members that do not answer: while one gives a snapshot, nobody looks at the clock.
+    // Limits the wait for unreachable members. The timeout is not checked while a snapshot is streaming.
     timeout: minutes(10),
     async check() {
       begun ??= clock.now().getTime();
       const at = parseTimestamp((await newest()) ?? '') ?? 0;
-      return at >= begun - freshFor ? done : todo('the newest backup is older than a quarter of an hour');
+      return at >= begun - freshFor ? done : todo('no backup from the last 15 minutes');
     },
     async apply(_found, signal) {
       await take(signal);

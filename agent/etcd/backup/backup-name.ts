@@ -1,7 +1,7 @@
-/** `rack-1-etcd-20261217T102209Z.db.age`: the later one comes last in the alphabet. */
+/** Returns a name such as `rack-1-etcd-20261217T102209Z.db.age`. Names sort chronologically. */
 export const backupNameOf = (rack: string, at: Date): string => `${rack}-etcd-${stampOf(at)}.db.age`;
 
-/** When the backup of this name was taken, as ISO 8601; `undefined` when it is none of the rack. */
+/** Parses the ISO 8601 time from a backup's file name. Returns `undefined` if the name is not a backup of this rack. */
 export function timeOfBackup(rack: string, name: string): string | undefined {
   const start = `${rack}-etcd-`;
   const stamp = name.startsWith(start)

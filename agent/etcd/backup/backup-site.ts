@@ -7,10 +7,10 @@ import type { BackUpFirst } from './back-up-first.ts';
 import type { AskMember } from './choose-members.ts';
 import { findNewestBackup } from './list-backups.ts';
 
-/** Where the backups of a rack are when nobody names another folder. */
+/** The rack's default backup directory. */
 export const backupsIn = (stateDirectory: string): string => join(stateDirectory, 'backups');
 
-/** Joins the backup that comes before something grave to the rack. `avoid`: machines that are known to be silent. */
+/** Builds the dependencies of the pre-operation backup step. `avoid` lists machines known to be unreachable. */
 export function backupSite(
   rack: OpenRack,
   avoid: readonly string[] = [],
@@ -33,8 +33,8 @@ export function backupSite(
           throw thrown;
         });
       const backup = await backUpEtcd({ spec, ask, identities: [first, ...others], folder, signal }, ports);
-      const without = silent.size === 0 ? '' : `; ${[...silent].join(', ')} could not be asked for one`;
-      options.emit({ type: 'file.written', path: backup.path, what: `is a backup of etcd${without}` });
+      const without = silent.size === 0 ? '' : ` (could not get a snapshot from ${[...silent].join(', ')})`;
+      options.emit({ type: 'file.written', path: backup.path, what: `etcd backup${without}` });
       return backup;
     },
   };

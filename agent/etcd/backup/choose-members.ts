@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { corruptMembers } from '../../../rack/access/corrupt-members.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 
-/** Asks one machine over the Talos API. */
+/** Calls the Talos API of one machine. */
 export type AskMember = <T>(
   entry: MachineSpec,
   use: (client: Pick<TalosClient, 'etcdStatus' | 'etcdSnapshot'>) => Promise<T>,
@@ -11,21 +11,24 @@ export type AskMember = <T>(
 
 export interface SnapshotSource {
   readonly entry: MachineSpec;
-  /** It has a vote, knows its leader and reports no error. A member that was left alone answers, too, and may lack the last writes. */
+  /**
+   * The member votes, has a leader and reports no errors. An isolated member also responds, but may lack the latest
+   * writes.
+   */
   readonly isHealthy: boolean;
 }
 
 const isCorrupt = defineFault<{ name: string }>('agent/member-corrupt', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `etcd on ${name} has other data than the other members`,
-  state: () => 'No backup was taken of them.',
+  title: ({ name }) => `The etcd member on ${name} is corrupt: its data differs from the other members`,
+  state: () => 'No backup was taken from it.',
   remedy: () => 'Run rackwright recover.',
 });
 
 /**
- * The control planes that can give a snapshot, the best first: the healthy ones, and of others the one that has applied most. When
- * none answers, the fault is that of the first.
+ * Ranks the control planes that can provide a snapshot: healthy members first, then voters before learners, then by
+ * applied Raft index. If none responds, the first fault is thrown.
  */
 export async function chooseMembers(
   controlPlanes: readonly MachineSpec[],

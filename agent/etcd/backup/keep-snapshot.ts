@@ -9,14 +9,17 @@ import { type BackupPorts, readBackup } from './read-backup.ts';
 
 export interface SnapshotPlace {
   readonly spec: RackSpec;
-  /** Age identities of the rack: the first seals. */
+  /** The rack's age identities. The first is used for encryption. */
   readonly identities: readonly [string, ...string[]];
-  /** It is there. */
+  /** Must already exist. */
   readonly folder: string;
   readonly signal: AbortSignal;
 }
 
-/** Seals a snapshot on its way to the disk, and reads it back from there. It has the name of a backup only when it is one. */
+/**
+ * Encrypts a snapshot while streaming it to disk, then reads it back. The file gets its backup name only after that
+ * verification.
+ */
 export async function keepSnapshot(
   { machine, pieces }: { readonly machine: string; readonly pieces: AsyncIterable<Uint8Array> },
   { spec, identities, folder, signal }: SnapshotPlace,
@@ -24,7 +27,7 @@ export async function keepSnapshot(
 ): Promise<EtcdSnapshot & { readonly path: string }> {
   const { largeFiles, clock } = ports;
   const names = await largeFiles.list(folder);
-  // Another one of this second has the name.
+  // Names have one-second resolution: wait if this second's name is taken.
   while (names.includes(backupNameOf(spec.name, clock.now()))) {
     await clock.sleep(seconds(1), signal);
     signal.throwIfAborted();
@@ -39,7 +42,7 @@ export async function keepSnapshot(
     } finally {
       await file.close();
     }
-    const snapshot = await readBackup(draft, identities, ports, `What etcd on ${machine} sent`);
+    const snapshot = await readBackup(draft, identities, ports, `The etcd snapshot from ${machine}`);
     await largeFiles.rename(draft, path);
     return { ...snapshot, path };
   } catch (thrown) {

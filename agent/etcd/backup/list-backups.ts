@@ -19,7 +19,7 @@ interface BackupsOf {
   readonly folder: string;
 }
 
-/** The newest first, by their names alone. */
+/** Lists the rack's backups, newest first, using only their file names. */
 export async function findBackups(
   { rack, folder }: BackupsOf,
   { largeFiles }: { readonly largeFiles: Pick<LargeFiles, 'list'> },
@@ -31,17 +31,19 @@ export async function findBackups(
   return backups.toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1));
 }
 
-/** A clock that was wrong, or is wrong now, has named it after a time to come: its name says nothing of its age. */
+/** Whether the backup is dated in the future. The clock was or is wrong, so the name does not indicate its age. */
 export const isMisdated = ({ takenAt }: StoredBackup, clock: Pick<Clock, 'now'>): boolean =>
   (parseTimestamp(takenAt) ?? 0) > clock.now().getTime();
 
-/** The newest one that is not misdated. */
+/** Returns the newest backup that is not dated in the future. */
 export const findNewestBackup = async (
   of: BackupsOf,
   ports: { readonly largeFiles: Pick<LargeFiles, 'list'>; readonly clock: Pick<Clock, 'now'> },
 ): Promise<StoredBackup | undefined> => (await findBackups(of, ports)).find((one) => !isMisdated(one, ports.clock));
 
-/** Opens each and reads it whole: what is wrong with one does not hide the others. */
+/**
+ * Decrypts and verifies every backup. A fault is returned per backup, so that one bad file does not hide the others.
+ */
 export async function checkBackups(
   of: BackupsOf,
   identities: readonly string[],
@@ -58,7 +60,10 @@ export async function checkBackups(
   return checked;
 }
 
-/** Removes what no rule keeps and is older than the backup `taken`, which is whole; gives the paths of what is gone. */
+/**
+ * Applies retention: deletes backups that no rule retains and that are older than the verified backup `taken`. Returns
+ * the deleted paths.
+ */
 export async function pruneBackups(
   of: BackupsOf,
   keep: KeepRule,

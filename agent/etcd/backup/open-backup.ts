@@ -5,12 +5,12 @@ import { openStream } from '../../../talos/index.ts';
 const backupMissing = defineFault<{ path: string }>('agent/backup-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is no backup ${path}`,
+  title: ({ path }) => `Backup ${path} not found`,
   state: () => 'Nothing was read.',
-  remedy: () => 'See with rackwright backup list which there are.',
+  remedy: () => 'List the available backups with rackwright backup list.',
 });
 
-/** The snapshot in a sealed backup, in clear and piece by piece. Faults: `agent/backup-missing`, `talos/secrets-locked`. */
+/** Streams the decrypted snapshot from a backup. Faults: `agent/backup-missing`, `talos/secrets-locked`. */
 export async function* openBackup(
   path: string,
   identities: readonly string[],

@@ -7,7 +7,7 @@ const backups = ['2026-03-10', '2026-03-09', '2026-03-01', '2026-01-01'].map((da
 const gone = (keep: Parameters<typeof outlivedBackups>[1], taken = 0) =>
   outlivedBackups(backups, keep, backups[taken]?.takenAt ?? '').map(({ takenAt }) => takenAt.slice(0, 10));
 
-it('keeps a backup as long as its number or its age says so, and all when nothing is said', () => {
+it('retains a backup by count or by age, and retains all without a rule', () => {
   expect(gone({})).toEqual([]);
   expect(gone({ count: 2 })).toEqual(['2026-03-01', '2026-01-01']);
   expect(gone({ days: 5 })).toEqual(['2026-03-01', '2026-01-01']);
@@ -15,7 +15,7 @@ it('keeps a backup as long as its number or its age says so, and all when nothin
   expect(gone({ count: 1, days: 400 })).toEqual([]);
 });
 
-it('removes nothing newer than the backup that was just read, whatever the clock said when it got its name', () => {
+it('never deletes a backup dated later than the one just verified', () => {
   expect(gone({ count: 1 }, 2)).toEqual(['2026-01-01']);
   expect(gone({ count: 1 }, 3)).toEqual([]);
 });

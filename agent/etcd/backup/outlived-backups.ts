@@ -4,8 +4,8 @@ import { parseTimestamp } from '../../../core/values/timestamp.ts';
 const day = 24 * 60 * 60 * 1000;
 
 /**
- * Those of `backups` that no rule keeps. `taken` is one of them that was read whole a moment ago: only what is older than it ever goes, so
- * that a clock that was wrong once does not cost the only good one.
+ * Returns the backups that no retention rule keeps. `taken` is the time of a backup that was just verified. Only older
+ * backups are ever returned, so that a wrong clock cannot cause the only good one to be deleted.
  */
 export function outlivedBackups<Backup extends { readonly takenAt: string }>(
   backups: readonly Backup[],

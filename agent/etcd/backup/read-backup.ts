@@ -9,9 +9,9 @@ export interface BackupPorts {
 }
 
 /**
- * Opens a sealed backup and reads the snapshot in it whole. In clear it is only in a file without a name, which is gone when this
- * ends, however it ends. `name` is what a
- * fault calls it. Faults: `talos/secrets-locked`, `cluster/etcd-snapshot-damaged`.
+ * Decrypts a backup and verifies the whole snapshot. The plaintext exists only in an unlinked file, which disappears
+ * however the process ends. `name` is used in fault messages. Faults: `talos/secrets-locked`,
+ * `cluster/etcd-snapshot-damaged`.
  */
 export async function readBackup(
   path: string,

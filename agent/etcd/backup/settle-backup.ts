@@ -8,11 +8,11 @@ import { pruneBackups } from './list-backups.ts';
 
 export interface SettleBackup {
   readonly rack: string;
-  /** It was read whole a moment ago. */
+  /** The backup that was just taken and verified. */
   readonly backup: Pick<EtcdBackup, 'path' | 'from'>;
   readonly folder: string;
   readonly keep: KeepRule;
-  /** Gets a copy, where there is one; a failure is kept in `stateDirectory`. */
+  /** Opens the bucket that receives a copy, if one is configured. A failure is recorded in `stateDirectory`. */
   readonly openBucket: () => Promise<Bucket | undefined>;
   readonly keepCopies: KeepRule;
   readonly stateDirectory: string;
@@ -21,8 +21,9 @@ export interface SettleBackup {
 }
 
 /**
- * What comes after a new backup: its copy in the bucket, and in both places the end of those that no rule keeps. A member that was left
- * alone gives the same snapshot again and again: that pushes out none of a whole cluster.
+ * Finishes a new backup: uploads it to the bucket and applies retention in both places. Retention is skipped for a
+ * snapshot from an unhealthy member: an isolated member returns the same data every time, which must not displace
+ * backups of the healthy cluster.
  */
 export async function settleBackup(
   { rack, backup, folder, keep, openBucket, keepCopies, stateDirectory, signal, tell }: SettleBackup,

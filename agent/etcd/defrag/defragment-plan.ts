@@ -5,11 +5,11 @@ import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
 import type { EtcdAlarm, EtcdStatus } from '../../../talos/index.ts';
 import { type BackUpFirst, backUpFirst } from '../backup/back-up-first.ts';
 
-/** What one member of etcd does for it. */
+/** The operations that defragmentation needs from one etcd member. */
 export interface EtcdFile {
   readonly name: string;
   readonly status: (signal: AbortSignal) => Promise<Pick<EtcdStatus, 'leader' | 'sizeBytes'>>;
-  /** Writes its file anew without what is free in it. The member answers nobody meanwhile. */
+  /** Rewrites the database file to release free space. The member serves no requests in the meantime. */
   readonly defragment: (signal: AbortSignal) => Promise<void>;
   readonly alarms: (signal: AbortSignal) => Promise<readonly EtcdAlarm[]>;
   readonly disarm: (signal: AbortSignal) => Promise<void>;
@@ -17,12 +17,15 @@ export interface EtcdFile {
 
 export interface DefragmentSite {
   readonly backup: Omit<BackUpFirst, 'after'>;
-  /** The leader last, so that it is moved at most once. */
+  /** Ordered with the leader last, so that leadership moves at most once. */
   readonly members: readonly EtcdFile[];
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
-/** Room in an etcd that is full: each member's file is written anew, one after another, and only then the alarm is taken back. */
+/**
+ * Plan for an etcd that has reached its quota: back up, defragment one member at a time, and only then disarm the
+ * NOSPACE alarm.
+ */
 export function defragmentPlan({ backup, members, clock }: DefragmentSite): Plan {
   const first = backUpFirst({ ...backup, after: [] });
   const steps: Step[] = [first];
@@ -32,22 +35,22 @@ export function defragmentPlan({ backup, members, clock }: DefragmentSite): Plan
 }
 
 /**
- * Done once in each run. How much is free in a file cannot be read just then: etcd counts what was compacted as used until the next
- * write, and a full one takes none.
+ * Defragments a member once per run. The free space cannot be used to decide: etcd counts compacted pages as in use
+ * until the next write, and a full etcd accepts no writes.
  */
 function defragmentMember({ name, status, defragment }: EtcdFile, after: readonly string[]): Step {
   let isAnew = false;
   return {
     id: `defragment/${name}`,
-    title: `etcd on ${name} writes its file anew, without what is free in it`,
+    title: `Defragment etcd on ${name}`,
     machine: name,
     after,
     timeout: minutes(15),
     async check(_past, signal) {
       const { leader, sizeBytes } = await status(signal);
-      // The next member pauses only when this one is back.
-      if (leader === undefined) return blocked('knows no leader');
-      return isAnew ? done : todo(`its file has ${sizeBytes / 1_000_000n} MB`);
+      // Do not pause the next member until this one has rejoined.
+      if (leader === undefined) return blocked('has no leader');
+      return isAnew ? done : todo(`database size is ${sizeBytes / 1_000_000n} MB`);
     },
     async apply(_found, signal) {
       await defragment(signal);
@@ -56,7 +59,10 @@ function defragmentMember({ name, status, defragment }: EtcdFile, after: readonl
   };
 }
 
-/** Kubernetes writes every few seconds, and an etcd that is still full raises its alarm with the next write. */
+/**
+ * How long the alarm must stay clear. Kubernetes writes every few seconds, and an etcd that is still full raises the
+ * alarm again on the next write.
+ */
 const quietFor: Millis = seconds(15);
 
 function disarmMember(
@@ -67,17 +73,17 @@ function disarmMember(
   let quietSince: Millis | undefined;
   return {
     id: `disarm/${name}`,
-    title: `etcd on ${name} takes writes again`,
+    title: `Disarm the etcd NOSPACE alarm on ${name}`,
     machine: name,
     after,
     timeout: minutes(5),
     async check(_past, signal) {
       if ((await alarms(signal)).some(({ alarm }) => alarm === 'NOSPACE')) {
         quietSince = undefined;
-        return todo('raises the alarm NOSPACE: its file is still full, or nobody has taken the alarm back');
+        return todo('NOSPACE alarm is active: the database is still full, or the alarm has not been disarmed');
       }
       quietSince ??= clock.monotonic();
-      return clock.monotonic() - quietSince >= quietFor ? done : blocked('raises no alarm; it is looked at for 15 s');
+      return clock.monotonic() - quietSince >= quietFor ? done : blocked('no alarm; waiting 15s for it to stay clear');
     },
     apply: (_found, signal) => disarm(signal),
   };

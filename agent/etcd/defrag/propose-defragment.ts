@@ -6,7 +6,7 @@ import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { backupSite } from '../backup/backup-site.ts';
 import { defragmentPlan, type EtcdFile } from './defragment-plan.ts';
 
-/** An etcd that is full takes writes again. */
+/** Proposes defragmenting a full etcd so that it accepts writes again. */
 export async function proposeDefragment(
   rack: OpenRack,
   { approval }: { readonly approval: Approval },
@@ -20,7 +20,7 @@ export async function proposeDefragment(
         .talos(entry, (client) => client.etcdStatus({ signal: options.stop }))
         .then(
           ({ leader, memberId }) => leader === memberId,
-          // One that is silent has its turn when it is back, or is replaced.
+          // Skip an unreachable member: it is defragmented once it is back, or else replaced.
           () => undefined,
         ),
     ),
@@ -31,7 +31,7 @@ export async function proposeDefragment(
   return proposeSteps(rack, plan, {
     machines: controlPlanes,
     approval,
-    done: 'etcd takes writes again. If it is full again soon, something writes more than Kubernetes forgets: look for floods of events',
+    done: 'etcd accepts writes again. If it fills up again soon, objects are being created faster than they are deleted: check for floods of events',
   });
 }
 

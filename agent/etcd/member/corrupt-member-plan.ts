@@ -12,8 +12,8 @@ import { dropMember } from './drop-member.ts';
 import type { MemberSite } from './member-site.ts';
 
 /**
- * The member that etcd calls corrupt leaves, which deletes its data and nothing else; only then the alarm is taken back. `entry`: absent
- * where it does not answer, or has left already.
+ * Plan that removes the member named by the CORRUPT alarm, which deletes only its etcd data, and then disarms the
+ * alarm. `entry` is absent if the member is unreachable or has already left.
  */
 export function corruptMemberPlan(
   { id, name, entry }: { readonly id: bigint; readonly name: string; readonly entry: MachineSpec | undefined },
@@ -39,7 +39,7 @@ export function corruptMemberPlan(
 
 const disarm = (others: readonly MachineSpec[], talos: MemberSite['talos']): Step => ({
   id: 'disarm-corrupt',
-  title: 'etcd takes writes again',
+  title: 'Disarm the etcd CORRUPT alarm',
   after: [],
   timeout: minutes(5),
   async check(_past, signal) {
@@ -48,16 +48,18 @@ const disarm = (others: readonly MachineSpec[], talos: MemberSite['talos']): Ste
     );
     const named = alarms.filter(({ alarm }) => alarm === 'CORRUPT').map(({ memberId }) => memberId);
     if (named.length === 0) return done;
-    // Talos takes back all alarms at once.
+    // Talos disarms all alarms at once, so no remaining member may be named by one.
     const isAmong = named.includes(0n) || members.some(({ id }) => named.includes(id));
-    return isAmong ? blocked('still has a member that it calls corrupt') : todo('raises the alarm CORRUPT');
+    return isAmong ? blocked('etcd still has a member that it reports as corrupt') : todo('CORRUPT alarm is active');
   },
   async apply(_found, signal) {
     await askAny(others, (one) => talos(one, (client) => client.etcdDisarmAlarms({ signal })));
   },
 });
 
-/** All members tell the alarm of one, and are no less healthy for it. */
+/**
+ * Hides the CORRUPT alarm of member `id`. Every member reports that alarm, but it does not make the others unhealthy.
+ */
 const overlooking =
   (id: bigint, talos: AskTalos): AskTalos =>
   (entry, use) =>

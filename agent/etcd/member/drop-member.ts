@@ -7,15 +7,18 @@ interface DropMember {
   readonly id: bigint;
   readonly name: string;
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
-  /** Asked first: what it answers stands instead. */
+  /** Evaluated before the safety checks. A verdict that it returns replaces them. */
   readonly unless?: (member: EtcdClusterMember) => Verdict<never> | undefined;
   readonly drop: (signal: AbortSignal) => Promise<void>;
 }
 
-/** etcd has no member of this id any more. Only while all others are well, and a majority with it and without it. */
+/**
+ * Step that removes the etcd member with this ID. Runs only while all other members are healthy and etcd has quorum
+ * both with and without it.
+ */
 export const dropMember = ({ id, name, ask, unless, drop }: DropMember): Step => ({
   id: `drop-member/${id.toString(16)}`,
-  title: `etcd goes on without ${name}`,
+  title: `Remove ${name} from etcd`,
   machine: name,
   after: [],
   timeout: minutes(30),
@@ -26,11 +29,11 @@ export const dropMember = ({ id, name, ask, unless, drop }: DropMember): Step =>
     if (member === undefined) return done;
     const instead = unless?.(member);
     if (instead !== undefined) return instead;
-    // For a moment after it was told to go, the others do not agree on that.
+    // The other members disagree briefly after a removal.
     if (cluster.doubts.length > 0) return blocked(cluster.doubts.join('; '));
     const reason = reasonNotToForget(cluster, id);
     if (reason !== undefined) throw quorumInDanger({ name, reason });
-    return todo('is a member, and the others have a majority without it');
+    return todo('is an etcd member; quorum holds without it');
   },
   apply: (_found, signal) => drop(signal),
 });

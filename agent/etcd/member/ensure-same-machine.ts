@@ -5,13 +5,16 @@ import { readMacs, type TalosClient } from '../../../talos/index.ts';
 const otherMachine = defineFault<{ at: string; macs: readonly string[] }>('agent/other-machine-answers', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ at, macs }) => `Another machine than the one of the plan answers at ${at} (${macs.join(' ')})`,
-  state: () => 'It was neither wiped nor booted.',
+  title: ({ at, macs }) => `The machine at ${at} (${macs.join(' ')}) is not the one in the plan`,
+  state: () => 'It was not wiped or rebooted.',
   remedy: () =>
-    'Correct the address in the rack file, or switch off who has it without right; then run the same command again.',
+    'Correct the address in the rack file, or power off the machine that wrongly uses it. Then run the same command again.',
 });
 
-/** This very connection ends at the machine that was looked at, which was found by its cards. Fault `agent/other-machine-answers`. */
+/**
+ * Verifies by MAC address that this connection reaches the machine that was inspected earlier. Fault
+ * `agent/other-machine-answers`.
+ */
 export async function ensureSameMachine(
   client: Pick<TalosClient, 'at' | 'cosiList'>,
   { links }: Pick<TalosObservation, 'links'>,

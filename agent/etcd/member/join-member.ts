@@ -5,15 +5,18 @@ import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 interface JoinMember {
   readonly after: readonly string[];
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
-  /** Whether the cluster has to be well with it, too; a gate that comes after asks that of the others. */
+  /** Whether the whole etcd cluster must also be healthy. Pass false when a later gate checks that. */
   readonly isLast?: boolean;
 }
 
-/** A control plane votes in etcd: it has joined as a learner by itself, and was promoted. */
+/**
+ * Step that waits until a control plane is a voting etcd member. Talos joins it as a learner and promotes it
+ * automatically.
+ */
 export function joinMember(name: string, { after, ask, isLast = true }: JoinMember): Step {
   return {
     id: `join-etcd/${name}`,
-    title: `${name} votes in etcd`,
+    title: `Wait for ${name} to become a voting etcd member`,
     machine: name,
     after,
     timeout: minutes(isLast ? 30 : 10),

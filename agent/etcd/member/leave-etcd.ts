@@ -8,14 +8,14 @@ import { type EtcdCluster, reasonNotToRemove } from '../../../rack/access/etcd-c
 export const quorumInDanger = defineFault<{ name: string; reason: string }>('installer/quorum-in-danger', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reason }) => `${name} may not leave etcd now: ${reason}`,
-  state: ({ name }) => `${name} is still a member, and nothing on its disk was touched.`,
-  remedy: () => 'Mend what is named first, then run the same command again.',
+  title: ({ name, reason }) => `Cannot remove ${name} from etcd now: ${reason}`,
+  state: ({ name }) => `${name} is still a member, and its disk was not touched.`,
+  remedy: () => 'Fix the problem above, then run the same command again.',
 });
 
 const etcdSilent = defineFault<{ problems: readonly string[] }>('installer/etcd-silent', {
   kind: 'environment',
-  title: ({ problems }) => `Nobody says who is a member of etcd: ${problems.join('; ')}`,
+  title: ({ problems }) => `Cannot list etcd members: ${problems.join('; ')}`,
   state: () => 'Nothing was changed.',
   remedy: () => 'Wait for the control planes, then run the same command again.',
 });
@@ -25,17 +25,17 @@ type Member = EtcdCluster['members'][number];
 export interface LeaveEtcd {
   readonly entry: MachineSpec;
   readonly after: readonly string[];
-  /** What the machine itself says. */
+  /** Queries the machine's own etcd. */
   readonly own: (signal: AbortSignal) => Promise<OwnEtcd>;
-  /** What the other control planes say. */
+  /** Queries the other control planes. */
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
-  /** Lets the machine hand over and leave; a member whose machine is silent is removed by its id, by another one. */
+  /** Makes the member forfeit leadership and leave. An unreachable member is removed by ID through another one. */
   readonly leave: (member: Member, signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * A machine is no member of etcd any more. Which member it is, is the machine's own word and not the rack file's: a name or a
- * role there may be wrong. Never while its leaving could cost the others their majority, or while it is open who is a member.
+ * Step that removes a machine from etcd. The member ID comes from the machine itself, because the name or role in the
+ * rack file may be wrong. Refuses if the removal could cost quorum or while membership is uncertain.
  */
 export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
   const { name, role } = entry;
@@ -59,7 +59,7 @@ export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
     const [doubt] = cluster.doubts;
     if (doubt !== undefined) throw refuse(doubt);
     if (remembered !== undefined) return undefined;
-    if (says.kind === 'member') throw refuse('its etcd runs, and the other control planes do not list it as a member');
+    if (says.kind === 'member') throw refuse('it runs etcd, but the other control planes do not list it as a member');
     return cluster.members.every(({ isTold }) => isTold) ? undefined : 'open';
   };
   const idIn = ({ uncertain, memory }: StepPast) => {
@@ -68,16 +68,16 @@ export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
   };
   return defineStep<Member>({
     id: `leave-etcd/${name}`,
-    title: role === 'worker' ? `${name} is no member of etcd` : `${name} leaves etcd`,
+    title: role === 'worker' ? `Verify that ${name} is not an etcd member` : `Remove ${name} from etcd`,
     machine: name,
     after,
     timeout: minutes(10),
     async check(past, signal) {
       const member = await look(idIn(past), signal);
       if (member === undefined) return done;
-      if (member === 'open') return blocked('its etcd does not answer, and nobody can tell which member it is');
+      if (member === 'open') return blocked('its etcd is unreachable, so its member ID cannot be determined');
       const memory = { member: member.id.toString(16) };
-      return todo('is a member, and the others have a majority without it', { found: member, memory });
+      return todo('is an etcd member; quorum holds without it', { found: member, memory });
     },
     apply: leave,
   });

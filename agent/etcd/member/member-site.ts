@@ -5,7 +5,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { BackUpFirst } from '../backup/back-up-first.ts';
 import { backupSite } from '../backup/backup-site.ts';
 
-/** What taking one member out of an etcd that has its majority reaches out to. None of it needs Kubernetes. */
+/** Dependencies for removing one member from an etcd that has quorum. None of them needs Kubernetes. */
 export interface MemberSite {
   readonly controlPlanes: readonly MachineSpec[];
   readonly talos: ClusterAccess['talos'];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readSlowSyncs } from './read-slow-syncs.ts';
 
-it('counts the waits of the last ten minutes in a log that is cut anywhere', async () => {
+it('counts slow syncs of the last ten minutes, wherever the log chunks are split', async () => {
   const line = (at: string, msg: string, took: string) =>
     JSON.stringify({ level: 'warn', ts: `2026-01-01T${at}:00.000123Z`, msg, took });
   const log = [

@@ -3,11 +3,11 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 
-/** etcd says so of each write to its log that takes more than a second (server/storage/wal/wal.go); it wants 10 ms. */
+/** etcd logs this for each WAL sync that takes over a second (server/storage/wal/wal.go). It expects about 10 ms. */
 const warning = z.object({ msg: z.literal('slow fdatasync'), ts: z.string(), took: z.string() });
 const recent: Millis = minutes(10);
 
-/** For how long etcd has waited for its disk, each time that was too long in the ten minutes before `now`. */
+/** Returns the duration of each slow fdatasync that etcd logged in the ten minutes before `now`. */
 export async function readSlowSyncs(
   client: Pick<TalosClient, 'logs'>,
   now: number,

@@ -8,18 +8,21 @@ import { backUpFirst } from '../backup/back-up-first.ts';
 import { dropMember } from './drop-member.ts';
 import type { MemberSite } from './member-site.ts';
 
-/** A member that starts, or learns a database of gigabytes, votes by then. */
+/** Long enough for a member to start, or for a learner to sync a database of several gigabytes. */
 const patience: Millis = minutes(5);
 
 const votesAgain = defineFault<{ name: string }>('agent/member-votes-again', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `${name} votes in etcd by now`,
-  state: () => 'It was not taken out.',
-  remedy: () => 'Run rackwright recover again: it says what is left to do.',
+  title: ({ name }) => `${name} is now a voting etcd member`,
+  state: () => 'It was not removed.',
+  remedy: () => 'Run rackwright recover again to see what is left to do.',
 });
 
-/** A learner that sticks, or a member that does not start, is removed by its id: nobody else could join or go down meanwhile. */
+/**
+ * Plan that removes, by ID, a stuck learner or a member that does not start. While it is listed, no other control plane
+ * can join or go down.
+ */
 export function stuckMemberPlan(
   { id, name }: { readonly id: bigint; readonly name: string },
   { controlPlanes, talos, backup, clock }: MemberSite,
@@ -33,7 +36,7 @@ export function stuckMemberPlan(
       unless({ isHealthy, isLearner }) {
         if (isHealthy && !isLearner) throw votesAgain({ name });
         since ??= clock.monotonic();
-        return clock.monotonic() - since < patience ? blocked('has no vote; it is given five minutes') : undefined;
+        return clock.monotonic() - since < patience ? blocked('is not voting; waiting up to 5 minutes') : undefined;
       },
       drop: (signal) => removeMember(id, { by: controlPlanes.filter((one) => one.name !== name), talos, signal }),
     }),

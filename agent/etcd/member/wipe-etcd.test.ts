@@ -24,13 +24,13 @@ describe('wipeEtcd', () => {
     ['EPHEMERAL', { EPHEMERAL: 'partition' }],
     ['EPHEMERAL', { EPHEMERAL: 'partition', ETCD: 'directory' }],
     ['ETCD', { EPHEMERAL: 'partition', ETCD: 'partition' }],
-  ])('wipes %s alone of %j', async (partition, volumes) => {
+  ])('wipes only %s, given volumes %j', async (partition, volumes) => {
     const { client, reset } = clientOfCp1(volumes);
     await wipeEtcd(client, machines.observe(cp1), signal);
     expect(reset.mock.calls).toMatchObject([[{ partitions: [partition], graceful: false }, {}]]);
   });
 
-  it('wipes nothing when the address leads to another machine than the one that was looked at', async () => {
+  it('wipes nothing if the address reaches a different machine than the one inspected', async () => {
     const { client, reset } = clientOfCp1({});
     await expect(wipeEtcd(client, machines.observe(cp2), signal)).rejects.toMatchObject({
       code: 'agent/other-machine-answers',

@@ -2,7 +2,10 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { readEtcdPartition, type TalosClient } from '../../../talos/index.ts';
 import { ensureSameMachine } from './ensure-same-machine.ts';
 
-/** Wipes the partition with the data of etcd on the machine that was `seen`, and reboots; the config and all other partitions stay. */
+/**
+ * Wipes the partition that holds the etcd data on the machine that was `seen`, and reboots it. The machine config and
+ * all other partitions are kept.
+ */
 export async function wipeEtcd(
   client: Pick<TalosClient, 'at' | 'cosiList' | 'reset'>,
   seen: Pick<TalosObservation, 'links'>,

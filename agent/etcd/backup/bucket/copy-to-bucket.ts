@@ -9,12 +9,15 @@ import type { Bucket } from './open-bucket.ts';
 
 const copyDiffers = defineFault<{ address: string }>('agent/copy-differs', {
   kind: 'environment',
-  title: ({ address }) => `What came back from ${address} is not what was sent there`,
-  state: () => 'The copy was removed. The backup in the folder of this computer is whole.',
-  remedy: () => 'Run the same command again; when it says so again, the S3 server loses data.',
+  title: ({ address }) => `Checksum mismatch: the object read back from ${address} differs from the upload`,
+  state: () => 'The uploaded copy was deleted. The local backup is intact.',
+  remedy: () => 'Run the same command again. If the error repeats, the S3 server is corrupting data.',
 });
 
-/** Copies a backup that is whole into the bucket, and reads it back from there. Gives its address. Fault `agent/copy-differs`. */
+/**
+ * Uploads a verified backup to the bucket, reads it back to compare checksums, and returns its URL. Fault
+ * `agent/copy-differs`.
+ */
 export async function copyToBucket(
   path: string,
   bucket: Bucket,
@@ -23,7 +26,7 @@ export async function copyToBucket(
 ): Promise<string> {
   const name = basename(path);
   const file = await files.open(path);
-  if (file === undefined) throw new Error(`${path} is gone`);
+  if (file === undefined) throw new Error(`${path} no longer exists`);
   try {
     const sha256 = await digestOf(file.stream(0, file.sizeBytes));
     await bucket.put(name, file, sha256, signal);
@@ -35,7 +38,7 @@ export async function copyToBucket(
   }
 }
 
-/** The rack's backups in the bucket, the newest first, by their names alone. */
+/** Lists the rack's backups in the bucket, newest first, using only their names. */
 export async function findCopies(rack: string, bucket: Bucket, signal: AbortSignal) {
   const names = await bucket.names(`${rack}-etcd-`, signal);
   const copies = names.flatMap((name) => {
@@ -45,7 +48,10 @@ export async function findCopies(rack: string, bucket: Bucket, signal: AbortSign
   return copies.toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1));
 }
 
-/** As `pruneBackups` does in a folder: `taken` is the path or address of a copy that was read back. */
+/**
+ * Applies retention to the bucket, as `pruneBackups` does to a directory. `taken` is the path or URL of a verified
+ * copy.
+ */
 export async function pruneCopies(
   { rack, bucket }: { readonly rack: string; readonly bucket: Bucket },
   keep: KeepRule,

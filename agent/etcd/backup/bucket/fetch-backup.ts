@@ -8,23 +8,24 @@ import type { Bucket } from './open-bucket.ts';
 const bucketEmpty = defineFault<{ rack: string; place: string }>('agent/bucket-empty', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack, place }) => `There is no backup of ${rack} in ${place}`,
+  title: ({ rack, place }) => `No backup of ${rack} found in ${place}`,
   state: () => 'Nothing was fetched.',
-  remedy: () => 'Look at backups.bucket and at name of the rack file: backups begin with the name of their rack.',
+  remedy: () => 'Check backups.bucket and name in the rack file: backup names start with the rack name.',
 });
 
 export interface FetchBackup {
   readonly rack: string;
   readonly bucket: Bucket;
-  /** It is there. */
+  /** Must already exist. */
   readonly folder: string;
   readonly identities: readonly string[];
   readonly signal: AbortSignal;
 }
 
 /**
- * Brings the newest backup of a bucket into a folder, where a restore looks for it. It has its name there once it was read whole; one that
- * is damaged is passed over, and the fault is that of the first. Fault `agent/bucket-empty`.
+ * Downloads the newest backup from the bucket into the directory where a restore looks for it. The file gets its final
+ * name only after verification. Damaged backups are skipped; if all fail, the first fault is thrown. Fault
+ * `agent/bucket-empty`.
  */
 export async function fetchBackup(
   { rack, bucket, folder, identities, signal }: FetchBackup,

@@ -7,35 +7,41 @@ import { type BucketRequest, signRequest } from './sign-request.ts';
 
 const bucketRefused = defineFault<{ address: string; says: string }>('agent/bucket-refused', {
   kind: 'operator',
-  title: ({ address, says }) => `The bucket does not do what it was asked for at ${address}: ${says}`,
-  state: () => 'Backups in the folder of this computer are as they were.',
+  title: ({ address, says }) => `The S3 server rejected the request for ${address}: ${says}`,
+  state: () => 'Local backups are unchanged.',
   remedy: () =>
-    'Look at backups.bucket of the rack file, and at what its access key may do; rackwright backup login seals another one.',
+    'Check backups.bucket in the rack file and the permissions of the access key. To store another key, run rackwright backup login.',
 });
 
 const bucketUnwell = defineFault<{ address: string; says: string }>('agent/bucket-unwell', {
   kind: 'environment',
-  title: ({ address, says }) => `The S3 server is not well, asked for ${address}: ${says}`,
-  state: () => 'Backups in the folder of this computer are as they were.',
+  title: ({ address, says }) => `S3 server error for ${address}: ${says}`,
+  state: () => 'Local backups are unchanged.',
   remedy: () => 'Try again later.',
 });
 
-/** Objects in an S3 bucket, by name. Every call may give fault `agent/bucket-refused`, `agent/bucket-unwell` or `platform/http-unanswered`. */
+/**
+ * Objects in an S3 bucket, addressed by name. Any call may throw `agent/bucket-refused`, `agent/bucket-unwell` or
+ * `platform/http-unanswered`.
+ */
 export interface Bucket {
-  /** For people. */
+  /** The object's URL, for display. */
   readonly addressOf: (name: string) => string;
-  /** All that begin so. */
+  /** Lists all object names with this prefix. */
   readonly names: (start: string, signal: AbortSignal) => Promise<readonly string[]>;
-  /** There whole, or not at all. */
+  /** Atomic: the object is stored completely or not at all. */
   readonly put: (name: string, file: ReadableFile, sha256: string, signal: AbortSignal) => Promise<void>;
   readonly read: (name: string, signal: AbortSignal) => AsyncIterable<Uint8Array>;
-  /** Well, too, when there is none. */
+  /** Also succeeds if the object does not exist. */
   readonly remove: (name: string, signal: AbortSignal) => Promise<void>;
 }
 
 const ofNothing = createHash('sha256').digest('hex');
 
-/** S3's API as all servers have it: ListObjectsV2, GetObject, PutObject (at most 5 GB) and DeleteObject, with the bucket in the path. */
+/**
+ * Opens a bucket using only the S3 calls that every server supports: ListObjectsV2, GetObject, PutObject (at most 5 GB)
+ * and DeleteObject, with path-style addressing.
+ */
 export function openBucket(
   { endpoint, name: bucket, region }: BucketSettings,
   login: BucketLogin,
@@ -83,10 +89,10 @@ export function openBucket(
   };
 }
 
-/** `NoSuchBucket: The specified bucket does not exist (404)` */
+/** Formats an S3 error response, such as `NoSuchBucket: The specified bucket does not exist (404)`. */
 function saidBy(status: number, text: string): string {
   const [code, message] = ['Code', 'Message'].map((tag) => new RegExp(`<${tag}>([^<]*)</${tag}>`).exec(text)?.[1]);
-  return `${[code, message].filter((part) => part).join(': ') || 'no reason was given'} (${status})`;
+  return `${[code, message].filter((part) => part).join(': ') || 'no reason given'} (${status})`;
 }
 
 async function textOf({ body }: HttpDownload): Promise<string> {

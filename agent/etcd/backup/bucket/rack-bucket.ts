@@ -7,20 +7,23 @@ import { type Bucket, openBucket } from './open-bucket.ts';
 const noLogin = defineFault<{ endpoint: string }>('agent/bucket-login-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ endpoint }) => `Nobody has said with which access key ${endpoint} is asked`,
-  state: () => 'The bucket was not asked.',
-  remedy: () => 'Seal one with rackwright backup login, or give RACKWRIGHT_BUCKET_KEY_ID and RACKWRIGHT_BUCKET_SECRET.',
+  title: ({ endpoint }) => `No S3 access key is configured for ${endpoint}`,
+  state: () => 'The bucket was not contacted.',
+  remedy: () => 'Store one with rackwright backup login, or set RACKWRIGHT_BUCKET_KEY_ID and RACKWRIGHT_BUCKET_SECRET.',
 });
 
 export interface BucketPlace {
   readonly spec: Pick<RackSpec, 'backups'>;
   readonly stateDirectory: string;
   readonly identityPath: string;
-  /** What this process was given; it goes before what was sealed. */
+  /** Credentials passed to this process. They take precedence over the stored ones. */
   readonly bucketLogin?: BucketLogin;
 }
 
-/** The bucket of a rack file; `undefined` when it names none. Fault `agent/bucket-login-missing`, and those of sealed keys. */
+/**
+ * Opens the rack file's backup bucket, or returns `undefined` if none is configured. Faults:
+ * `agent/bucket-login-missing`, and those of decrypting secrets.
+ */
 export async function rackBucket(
   { spec, bucketLogin, ...place }: BucketPlace,
   ports: { readonly files: Files; readonly openHttp: OpenHttp; readonly clock: Pick<Clock, 'now'> },

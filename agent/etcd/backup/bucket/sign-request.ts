@@ -4,13 +4,13 @@ import type { BucketLogin } from '../../../../rack/memory/sealed/bucket-login.ts
 export interface BucketRequest {
   readonly method: 'GET' | 'PUT' | 'DELETE';
   readonly url: URL;
-  /** SHA-256 of the body, in lower-case hexadecimal digits; that of nothing when there is none. */
+  /** SHA-256 of the body in lower-case hex; the hash of the empty string if there is no body. */
   readonly bodySha256: string;
 }
 
 /**
- * The headers by which S3 knows who asks: Signature Version 4 of Amazon, over the method, the path, the query and the body. The server
- * refuses a body that does not fit its SHA-256.
+ * Returns the AWS Signature Version 4 headers, which cover the method, path, query and body. The server rejects a body
+ * that does not match its SHA-256.
  */
 export function signRequest(
   { method, url, bodySha256 }: BucketRequest,
@@ -34,7 +34,7 @@ export function signRequest(
 
 const mac = (key: Buffer | string, text: string): Buffer => createHmac('sha256', key).update(text).digest();
 
-/** By name, and escaped as RFC 3986 has it. */
+/** The canonical query string: sorted by name and escaped per RFC 3986. */
 const queryOf = ({ searchParams }: URL): string =>
   [...searchParams]
     .map((pair) => pair.map(escape3986).join('='))

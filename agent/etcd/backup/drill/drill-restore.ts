@@ -11,9 +11,9 @@ import { restoreFailed, restoreWithEtcd } from './restore-with-etcd.ts';
 const noBackupYet = defineFault<{ rack: string; folder: string }>('agent/no-backup-yet', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack, folder }) => `There is no backup of ${rack} in ${folder}`,
-  state: () => 'Nothing was tried.',
-  remedy: () => 'Take one with rackwright backup etcd, or bring one from the bucket with rackwright backup fetch.',
+  title: ({ rack, folder }) => `No backup of ${rack} found in ${folder}`,
+  state: () => 'No restore test was run.',
+  remedy: () => 'Take one with rackwright backup etcd, or download one from the bucket with rackwright backup fetch.',
 });
 
 export interface DrillRestore {
@@ -31,8 +31,9 @@ export interface DrillPorts extends BackupPorts {
 }
 
 /**
- * Proves that the newest backup restores, by an etcd of this computer that begins with it; where there is none, as far as reading it whole does. Which it was is kept, for
- * `status`. The cluster is not asked. Faults: `agent/no-backup-yet`, `agent/restore-drill-failed`, and those of a backup that cannot be read.
+ * Runs a restore test: starts a local etcd from the newest backup. If etcd is not installed, only verifies the backup
+ * file. The result, including which of the two was done, is stored for `status`. Does not contact the cluster. Faults:
+ * `agent/no-backup-yet`, `agent/restore-drill-failed`, and those of reading a backup.
  */
 export async function drillRestore(drill: DrillRestore, ports: DrillPorts): Promise<LastDrill> {
   const { rack, folder } = drill;
@@ -59,7 +60,7 @@ async function tryBackup(
     return restoreWithEtcd({ folder: scratch, file, signal }, ports);
   });
   if (!('missing' in restored) && restored.revision !== revision)
-    throw restoreFailed({ by: restored.by, says: `revision ${restored.revision}, and the backup has ${revision}` });
+    throw restoreFailed({ by: restored.by, says: `restored revision ${restored.revision}, expected ${revision}` });
   const how = 'missing' in restored ? { onlyRead: restored.missing } : { by: restored.by, keys: restored.keys };
   const drill = { at: ports.clock.now().toISOString(), backup: path, takenAt, revision, ...how };
   await noteDrill(stateDirectory, drill, ports.files);

@@ -2,29 +2,29 @@ import { z } from 'zod';
 import type { Files } from '../../../../core/ports.ts';
 
 const drillSchema = z.object({
-  /** When it was tried, ISO 8601. */
+  /** When the restore test ran, ISO 8601. */
   at: z.string(),
   backup: z.string(),
   /** When the backup was taken, ISO 8601. */
   takenAt: z.string(),
   revision: z.number(),
-  /** The etcd that began with it, and how many keys it had; absent when it was only read. */
+  /** The etcd version that restored the backup, and its key count. Absent if the file was only verified. */
   by: z.string().optional(),
   keys: z.number().optional(),
-  /** Why no etcd tried. */
+  /** Why the file was only verified and not restored with etcd. */
   onlyRead: z.string().optional(),
 });
 
-/** The last backup that was proven to restore. */
+/** The last successful restore test. */
 export type LastDrill = z.output<typeof drillSchema>;
 
-// Not in the journal: that has one writer, and a drill waits for nobody.
+// Stored outside the journal, which has a single writer: a restore test must not wait for that lock.
 const pathIn = (stateDirectory: string) => `${stateDirectory}/drill.json`;
 
 export const noteDrill = (stateDirectory: string, drill: LastDrill, files: Pick<Files, 'writeAtomically'>) =>
   files.writeAtomically(pathIn(stateDirectory), `${JSON.stringify(drill)}\n`, 0o600);
 
-/** `undefined` when none has succeeded yet, or nobody can read what was kept of it. */
+/** Returns `undefined` if no restore test has succeeded yet or its record is unreadable. */
 export async function recallDrill(
   stateDirectory: string,
   files: Pick<Files, 'readText'>,

@@ -6,41 +6,41 @@ import { minutes, seconds } from '../../../../core/values/millis.ts';
 export const restoreFailed = defineFault<{ by: string; says: string }>('agent/restore-drill-failed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ by, says }) => `The backup cannot be restored: ${by} says ${says}`,
-  state: () => 'The cluster was not touched. There may be no backup that could bring it back.',
-  remedy: () => 'Take a new one with rackwright backup etcd, and run the drill again.',
+  title: ({ by, says }) => `Restore test with ${by} failed: ${says}`,
+  state: () => 'The cluster was not touched. There may be no usable backup of it.',
+  remedy: () => 'Take a new backup with rackwright backup etcd, then run the drill again.',
 });
 
-/** What an etcd on this computer had after it began with a backup. */
+/** The state of a local etcd after restoring a backup. */
 export interface RestoredEtcd {
-  /** `etcd 3.5.21` */
+  /** For example `etcd 3.5.21`. */
   readonly by: string;
   readonly revision: number;
-  /** Keys that are there now, each once. */
+  /** Number of distinct keys at the current revision. */
   readonly keys: number;
 }
 
 export interface RestoreWithEtcd {
-  /** Only this user may look into it. */
+  /** Must be accessible only to the current user. */
   readonly folder: string;
-  /** The snapshot in it, in clear. */
+  /** The unencrypted snapshot, inside `folder`. */
   readonly file: string;
   readonly signal: AbortSignal;
 }
 
 const patience = minutes(2);
 const statusSchema = z.tuple([z.object({ Status: z.object({ header: z.object({ revision: z.number() }) }) })]);
-/** None are left out. */
+/** etcdctl omits `count` when it is zero. */
 const rangeSchema = z.object({ count: z.number().default(0) });
 
-// They are files in the folder: nobody else on this computer could ask an etcd that knows no passwords.
+// Unix sockets inside the private directory: this etcd has no authentication, so other local users must not reach it.
 const [clients, peers] = ['unix://localhost:1', 'unix://localhost:2'];
-// No other member is ever asked, and only an address of the network is taken for one.
+// etcd accepts only a network URL as the peer address. It is never contacted, since there are no other members.
 const member = ['--initial-cluster', 'drill=http://localhost:2', '--initial-advertise-peer-urls', 'http://localhost:2'];
 
 /**
- * Begins an etcd of one member with a snapshot, asks it for what it has, and ends it. `missing` says in words what is not on this computer.
- * Fault `agent/restore-drill-failed`.
+ * Starts a single-member etcd from a snapshot, reads its revision and key count, and stops it. `missing` explains why
+ * this computer cannot run the test. Fault `agent/restore-drill-failed`.
  */
 export async function restoreWithEtcd(
   { folder, file, signal }: RestoreWithEtcd,
@@ -49,15 +49,15 @@ export async function restoreWithEtcd(
   const run = (...argv: readonly string[]) =>
     runProgram({ argv, directory: folder, env: { ETCDCTL_API: '3' } }, signal);
   const version = await run('etcd', '--version');
-  if (version.exitCode === undefined) return { missing: 'etcd is not installed here' };
-  const by = `etcd ${/Version: (\S+)/.exec(version.output)?.[1] ?? 'of an unknown version'}`;
+  if (version.exitCode === undefined) return { missing: 'etcd is not installed on this computer' };
+  const by = `etcd ${/Version: (\S+)/.exec(version.output)?.[1] ?? '(unknown version)'}`;
 
   const data = ['--name', 'drill', '--data-dir', 'data'];
   const words = ['snapshot', 'restore', file, ...data, ...member];
   let restored = await run('etcdutl', ...words);
-  // Until v3.5 the other tool did that, too.
+  // Up to v3.5, etcdctl can restore snapshots too.
   if (restored.exitCode === undefined) restored = await run('etcdctl', ...words);
-  if (restored.exitCode === undefined) return { missing: 'etcdutl is not installed here' };
+  if (restored.exitCode === undefined) return { missing: 'etcdutl is not installed on this computer' };
   if (restored.exitCode !== 0) throw restoreFailed({ by, says: lastLine(restored.output) });
 
   const over = new AbortController();
@@ -74,8 +74,8 @@ export async function restoreWithEtcd(
     const since = clock.monotonic();
     let status = await ask('endpoint', 'status');
     while (status.exitCode !== 0) {
-      if (status.exitCode === undefined) return { missing: 'etcdctl is not installed here' };
-      if (ended !== undefined && /downgrade/.test(ended)) return { missing: `${by} is older than that of the cluster` };
+      if (status.exitCode === undefined) return { missing: 'etcdctl is not installed on this computer' };
+      if (ended !== undefined && /downgrade/.test(ended)) return { missing: `${by} is older than the cluster's etcd` };
       if (ended !== undefined || clock.monotonic() - since > patience)
         throw restoreFailed({ by, says: lastLine(ended ?? status.output) });
       await clock.sleep(seconds(0.5), signal);
