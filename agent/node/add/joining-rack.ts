@@ -2,8 +2,9 @@ import { minorOf } from '../../../core/rack-spec/supported-versions.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
 /**
- * The rack as a machine joins it: by the rack file, whatever of it the others do not have yet. Only a kubelet must not be newer
- * than the API server (Kubernetes' version skew policy), so it gets the Kubernetes that the cluster runs, and is upgraded with it.
+ * Returns the rack as a joining machine should see it: as in the rack file, even where the other machines lag behind.
+ * The exception is the Kubernetes version. A kubelet must not be newer than the API server (version skew policy), so
+ * the machine gets the version that the cluster runs and is upgraded with it later.
  */
 export function joiningRack(rack: OpenRack): OpenRack {
   const { rackFile } = rack.options;
@@ -14,5 +15,5 @@ export function joiningRack(rack: OpenRack): OpenRack {
   return { ...rack, options: { ...rack.options, rackFile: joined } };
 }
 
-/** 34 of `v1.34.1`. */
+/** Returns 34 for `v1.34.1`. */
 const minorNumber = (version: string): number => Number(minorOf(version).split('.')[1]);

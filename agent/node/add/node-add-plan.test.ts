@@ -13,7 +13,7 @@ const never = new AbortController().signal;
 const controlPlanes = healthySpec.machines.filter(({ role }) => role === 'controlplane');
 const only = (...names: string[]) => healthySpec.machines.filter(({ name }) => names.includes(name));
 
-/** Runs what has to be well with etcd before a machine is added. `voters`: who is a member, one after each look; all answer. */
+/** Runs the etcd checks that precede adding a machine. `voters` lists the members at each poll; all are reachable. */
 async function gate(added: readonly string[], voters: readonly (readonly string[])[]) {
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
@@ -34,7 +34,7 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
       entry: only(name)[0],
       clock,
       gates: [],
-      find: () => Promise.reject(new Error('not asked')),
+      find: () => Promise.reject(new Error('unexpected call')),
     }),
     etcdCluster: async (entries: typeof controlPlanes, signal: AbortSignal) => {
       const cluster = await askEtcdCluster(entries, talos, signal, controlPlanes);
@@ -42,7 +42,7 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
       return cluster;
     },
     talosconfig: { what: 'talosconfig', path: '/talosconfig' },
-    kube: () => Promise.reject(new Error('not asked')),
+    kube: () => Promise.reject(new Error('unexpected call')),
   } as unknown as InstallSite;
   const steps = etcdReadyPlan(site, only(...added));
   const { done, failed, held } = await runPlan({
@@ -52,13 +52,13 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
 }
 
 describe('etcdReadyPlan', () => {
-  it('goes on after the new control plane has joined and before its install was seen to be done', async () => {
+  it('resumes when the new control plane has joined but its install is not confirmed', async () => {
     const { done, failed } = await gate(['cp-3'], [['cp-1', 'cp-2', 'cp-3']]);
     expect(failed).toEqual([]);
     expect(done).toContain('etcd-ready');
   });
 
-  it('waits for a control plane that was installed by an earlier run and has not joined', async () => {
+  it('waits for a control plane that an earlier run installed to join', async () => {
     const { done, failed } = await gate(
       [],
       [
@@ -71,13 +71,13 @@ describe('etcdReadyPlan', () => {
     expect(done).toContain('join-etcd/cp-3');
   });
 
-  it('does not call etcd healthy while one that was installed never votes', async () => {
+  it('does not report etcd healthy while an installed control plane never votes', async () => {
     const { done, failed, held } = await gate([], [['cp-1', 'cp-2']]);
     expect(failed).toEqual(['core/step-timeout']);
     expect([done, held]).toEqual([['join-etcd/cp-1', 'join-etcd/cp-2'], ['etcd-ready']]);
   });
 
-  it('takes a member of another name for a stranger', async () => {
+  it('treats a member with another name as unknown', async () => {
     expect((await gate(['cp-3'], [['cp-1', 'cp-2', 'old-9']])).failed).toEqual(['installer/etcd-unhealthy']);
   });
 });
@@ -91,7 +91,7 @@ describe('nodeAddPlan', () => {
   const registered = (...added: string[]) =>
     nodeAddPlan(site, only(...added)).flatMap(({ title }) => (title.includes('registered') ? [title] : []));
 
-  it('asks Kubernetes for the machines that are added, and for none when there is none', () => {
+  it('checks only the added nodes in Kubernetes, and none if nothing is added', () => {
     expect(registered()).toEqual([]);
     expect(registered('cp-3')).toEqual([expect.stringMatching(/^cp-3 is registered/)]);
   });

@@ -12,13 +12,13 @@ import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
 import { volumesAfterInstall } from '../../disruption/volumes/volumes-after-return.ts';
 import { joinMember } from '../../etcd/member/join-member.ts';
 
-/** What node add reaches out to for etcd, with the control planes as they are before and as they become. */
+/** Splits the control planes into existing and joining ones, and provides the etcd health gate. */
 const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly MachineSpec[]) => {
   const controlPlanes = spec.machines.filter(({ role }) => role === 'controlplane');
   return {
     members: controlPlanes.filter((entry) => !added.includes(entry)),
     joining: controlPlanes.filter((entry) => added.includes(entry)),
-    /** All of these are well; `what` is not started otherwise. */
+    /** Gate that holds back `what` until all `known` members are healthy. */
     health: (known: readonly MachineSpec[], what: string) =>
       etcdHealthGate({
         what,
@@ -29,8 +29,8 @@ const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly Mac
 };
 
 /**
- * etcd can take more machines: all control planes that are installed vote, be it that an earlier run was ended before they did,
- * and are well. Only reads, and is asked before the operator is.
+ * Read-only plan that checks that etcd can take more machines: every installed control plane votes and is healthy,
+ * including any that an interrupted run installed. Runs before the operator is prompted.
  */
 export function etcdReadyPlan(deps: InstallSite, added: readonly MachineSpec[]): Plan {
   const { members, health } = etcdOf(deps, added);
@@ -39,7 +39,7 @@ export function etcdReadyPlan(deps: InstallSite, added: readonly MachineSpec[]):
   );
   const ready = awaitGate(health(members, added.map(({ name }) => name).join(', ') || 'A new machine'), {
     id: 'etcd-ready',
-    title: 'etcd can take more machines',
+    title: 'Check that etcd is ready for new machines',
     after: joined.map(({ id }) => id),
     timeout: minutes(5),
   });
@@ -47,8 +47,8 @@ export function etcdReadyPlan(deps: InstallSite, added: readonly MachineSpec[]):
 }
 
 /**
- * More machines for a cluster that runs, which has something to lose. Control planes come one after another, each only while
- * etcd is healthy and after the one before it votes. Workers come together. Nothing is ever bootstrapped here.
+ * Plan that adds machines to a running cluster. Control planes join one at a time, each only while etcd is healthy and
+ * after the previous one votes. Workers join in parallel. Never bootstraps etcd.
  */
 export function nodeAddPlan(deps: InstallSite, added: readonly MachineSpec[]): Plan {
   const { spec, machine, vitals, talosconfig, kube } = deps;
@@ -78,7 +78,7 @@ export function nodeAddPlan(deps: InstallSite, added: readonly MachineSpec[]): P
   return [
     ...steps,
     ...healthy,
-    // It names every control plane, so that it works while one of them is away.
+    // The talosconfig lists every control plane, so that it still works when one is down.
     { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [deps.ownClock] },
     checkApi({ kube, after: [before] }),
     ...(added.length === 0 ? [] : [checkNodes({ kube, spec, machines: added, after: ['kubernetes-api', ...ends] })]),

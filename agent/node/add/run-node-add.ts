@@ -17,7 +17,7 @@ import { withPredecessorGates } from '../returned/predecessor-gate.ts';
 import { joiningRack } from './joining-rack.ts';
 import { etcdReadyPlan, nodeAddPlan } from './node-add-plan.ts';
 
-/** How machines are added. */
+/** The operator's flags for adding machines. */
 export interface AddWish {
   readonly approval: Approval;
   /** `--override`, as typed. */
@@ -27,7 +27,9 @@ export interface AddWish {
 
 export interface NodeAddOptions extends RackOptions, AddWish {}
 
-/** Machines of the rack file that are not installed yet, into the cluster that runs. Never throws. */
+/**
+ * Installs the rack file's machines that are not installed yet, and joins them to the running cluster. Never throws.
+ */
 export const runNodeAdd = (options: NodeAddOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, nodeAdd, options.discoveryTimeout);
 
@@ -38,13 +40,16 @@ const nodeAdd = (options: NodeAddOptions): RackJob =>
     propose: (rack) => proposeNodeAdd(rack, options),
   });
 
-/** The steps that it may come to, as far as that is known before anybody has looked. Fault `installer/no-cluster`. */
+/**
+ * Returns the steps that may run, as far as they are known before inspecting the machines. Fault
+ * `installer/no-cluster`.
+ */
 export function nodeAddSteps(rack: OpenRack): Plan {
   if (!rack.memory.hasCluster()) throw noCluster({ rack: rack.options.rackFile.spec.name });
   return nodeAddPlan(openSite(joiningRack(rack)), notInstalled(rack));
 }
 
-/** The machines of the rack file that are not installed yet, into the cluster; with `only`, no other than that one. */
+/** Proposes adding the machines that are not installed yet, or just the one named by `only`. */
 export async function proposeNodeAdd(
   open: OpenRack,
   wish: AddWish,
@@ -52,7 +57,7 @@ export async function proposeNodeAdd(
 ): Promise<InstallProposal | { readonly early: RunOutcome }> {
   const rack = joiningRack(open);
   const added = notInstalled(rack).filter(({ name }) => name === (only ?? name));
-  // A control plane that stays out is no member to wait for.
+  // Do not wait for a control plane that is not being added to become a member.
   const staysOut = new Set(
     notInstalled(rack)
       .filter((one) => !added.includes(one))
@@ -67,19 +72,19 @@ export async function proposeNodeAdd(
     ...wish,
     overrides: parseOverrides({ overrides: wish.overrides, rackFile: rack.options.rackFile }),
     planOf: (deps) => withPredecessorGates(rack, nodeAddPlan(narrow(deps), added)),
-    // One that runs already may be away; whether etcd can do without it is asked below.
+    // An existing machine may be down. `ensureReady` below checks whether etcd can tolerate that.
     concerns: (machine) => names.includes(machine),
     done: added.length === 0 ? 'nothing to add' : `${names.join(', ')} joined the cluster`,
   });
   if ('early' in proposal) return proposal;
   return {
     ...proposal,
-    // A cluster that cannot take them refuses before anybody is asked.
+    // If the cluster cannot take the machines, fail before prompting the operator.
     ensureReady: async () =>
       (await proposal.ensureReady?.()) ?? outcomeOf(await rack.execute(etcdReadyPlan(narrow(openSite(rack)), added))),
   };
 }
 
-/** The machines whose install was not seen to be done. */
+/** Returns the machines whose install is not confirmed. */
 const notInstalled = ({ memory, options }: OpenRack): readonly MachineSpec[] =>
   options.rackFile.spec.machines.filter(({ name }) => !memory.installOf(name).isConfirmed);

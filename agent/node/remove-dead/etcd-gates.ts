@@ -12,22 +12,28 @@ const judging =
     return reason === undefined ? pass : stop(quorumInDanger({ name, reason: reason + hint }));
   };
 
-/** The etcd of a machine whose Talos is silent may still vote, and be needed. */
+/**
+ * Checks that quorum survives powering off the machine. Its etcd may still vote, and be needed, even though its Talos
+ * API is unreachable.
+ */
 export const etcdBearsGate = (name: string, ask: LeaveEtcd['ask']): Gate => ({
   id: 'etcd-bears',
-  title: 'etcd has a majority without the dead machine',
+  title: 'etcd has quorum without the dead machine',
   isFinal: true,
   check: judging(name, ask, reasonNotToRemove),
 });
 
-/** With a second member unwell nobody knows what fails, but an operator who has seen both burn. The majority is not his to give up. */
+/**
+ * Checks that all other members are healthy. With a second member down the cause is unclear, so only an operator who
+ * knows that both are lost may override this gate. The quorum check cannot be overridden.
+ */
 export const othersWellGate = (name: string, ask: LeaveEtcd['ask']): Gate => ({
   id: 'others-well',
-  title: 'All other members of etcd are well',
+  title: 'All other etcd members are healthy',
   check: judging(
     name,
     ask,
     reasonNotToForget,
-    ' (if both are gone for good: rackwright recover --override others-well=REASON)',
+    ' (if both are permanently lost: rackwright recover --override others-well=REASON)',
   ),
 });

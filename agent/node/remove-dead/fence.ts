@@ -8,27 +8,30 @@ import type { MachinePower } from '../../../pxe/index.ts';
 import { switchOff } from '../../../rack/power/switch-off.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
-/** A dead machine is kept off by its own switch, so that nobody has to give his word for it. */
+/**
+ * Fencing: keeps a dead machine off through its power control, so that the operator does not have to vouch that it is
+ * off.
+ */
 export interface Fence {
   readonly step: (after: readonly string[]) => Step;
-  /** Before each effect that is only right while it is off. */
+  /** Evaluated before each action that is safe only while the machine is off. */
   readonly gate: Gate;
 }
 
 const onAgain = defineFault<{ name: string; by: string; state: string }>('agent/on-again', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, by, state }) => `${name} was switched off, and is ${state} again, as ${by} says`,
-  state: () => 'Nothing more was taken from it: it may still write what others would open.',
-  remedy: ({ name }) => `Find out who switches ${name} on, then run the same command again.`,
+  title: ({ name, by, state }) => `${name} was powered off, but ${by} reports that it is ${state} again`,
+  state: () => 'The operation stopped here: the machine may still write to volumes that other nodes would open.',
+  remedy: ({ name }) => `Find out what powers ${name} on, then run the same command again.`,
 });
 
-/** `power` is known to answer. */
+/** Builds a fence from a power control that is known to be reachable. */
 export const fenceBy = (name: string, power: MachinePower, clock: Pick<Clock, 'monotonic'>): Fence => ({
   step: (after) => switchOff({ name, power, how: 'hard', after, clock }),
   gate: {
     id: 'fenced',
-    title: 'The dead machine is still off',
+    title: 'The dead machine is still powered off',
     async check(_found, signal) {
       const state = await power.status(signal);
       return state === 'off' ? pass : stop(onAgain({ name, by: power.by, state }));
@@ -37,8 +40,9 @@ export const fenceBy = (name: string, power: MachinePower, clock: Pick<Clock, 'm
 });
 
 /**
- * The fence of a machine that is silent; `undefined` when a person has to vouch for it: nobody switches it, its switch does not answer, or
- * nobody can say that the rack file still means this machine, and not its successor, whose switch would tell of another one.
+ * Returns the fence for an unreachable machine, or `undefined` if the operator has to vouch that it is off. That is the
+ * case when it has no power control, the power control is unreachable, or the rack file entry may already describe its
+ * replacement, whose power state would be that of a different machine.
  */
 export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fence | undefined> {
   if (!isStillMeant(rack, entry)) return undefined;
@@ -47,14 +51,14 @@ export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fen
   return power.status(rack.options.stop).then(
     () => fenceBy(entry.name, power, rack.ports.clock),
     (thrown: unknown) => {
-      const reason = `${entry.name} is not fenced by its switch: ${faultFrom(thrown).message}`;
+      const reason = `Cannot fence ${entry.name} through its power control: ${faultFrom(thrown).message}`;
       rack.options.emit({ type: 'plan.doubted', reason });
       return undefined;
     },
   );
 }
 
-/** The entry means the machine that was installed, or removed half-way, under its name. */
+/** Whether the entry still identifies the machine that was installed, or partly removed, under its name. */
 export function isStillMeant(
   { memory, watch }: Pick<OpenRack, 'memory' | 'watch'>,
   { name, mac, uuid }: MachineSpec,

@@ -2,8 +2,9 @@ import { done, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 
 /**
- * The machine is remembered as removed: it is not installed any more, may leave the rack file, and gets nothing to boot until
- * somebody has seen that its disk is empty. Before etcd and Kubernetes forget it, so that it never comes back unnoticed.
+ * Step that records the machine as removed: it no longer counts as installed, may be deleted from the rack file, and is
+ * not network-booted until the operator confirms that its disk is wiped. Runs before removal from etcd and Kubernetes,
+ * so that the machine cannot return unnoticed.
  */
 export function noteRemoved(
   name: string,
@@ -11,11 +12,11 @@ export function noteRemoved(
 ): Step {
   return {
     id: `quarantine/${name}`,
-    title: `${name} may not come back as it is`,
+    title: `Quarantine ${name}`,
     machine: name,
     after,
     timeout: minutes(1),
-    check: async () => (isNoted() ? done : todo('counts as installed')),
+    check: async () => (isNoted() ? done : todo('is recorded as installed')),
     apply: note,
   };
 }

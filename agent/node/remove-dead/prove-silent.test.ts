@@ -54,7 +54,7 @@ function listening(
 
 describe('proveSilent', () => {
   it.each(['Unknown', 'none'] as const)(
-    'is done after a minute of silence, Kubernetes saying %s of it',
+    'is done after one minute unreachable, with Ready=%s in Kubernetes',
     async (ready) => {
       const { check, clock, asked } = listening('talos/unreachable', ready);
       expect(await check()).toMatchObject({ kind: 'blocked' });
@@ -66,11 +66,11 @@ describe('proveSilent', () => {
     },
   );
 
-  it('is done after three minutes where Kubernetes does not answer either, and after one once it does', async () => {
+  it('waits three minutes if Kubernetes is unreachable too, and one minute once it responds', async () => {
     const { check, clock } = listening('talos/unreachable', 'no answer');
     await check();
     await clock.sleep(minutes(2));
-    expect(await check()).toMatchObject({ reason: expect.stringContaining('and so is Kubernetes') as string });
+    expect(await check()).toMatchObject({ reason: expect.stringContaining('Kubernetes API is too') as string });
     await clock.sleep(minutes(1));
     expect(await check()).toEqual({ kind: 'done' });
     const back = listening('talos/unreachable', 'no answer');
@@ -80,14 +80,14 @@ describe('proveSilent', () => {
     expect(await back.check()).toEqual({ kind: 'done' });
   });
 
-  it('refuses at once when its Talos answers, in whatever mode', async () => {
+  it('refuses immediately if Talos responds in any mode', async () => {
     for (const mode of ['configured', 'maintenance'] as const) {
       const { check } = listening(observationOf(1, { mode, stage: 'running' }));
       await expect(check()).rejects.toMatchObject({ code: 'installer/not-silent', exitCode: 3 });
     }
   });
 
-  it('takes another machine at its address for no sign of it', async () => {
+  it('ignores a different machine at the same address', async () => {
     const { check, clock } = listening(observationOf(2));
     await check();
     await clock.sleep(minutes(1));
@@ -95,21 +95,21 @@ describe('proveSilent', () => {
   });
 
   it.each([
-    ['its kubelet says that it is ready', 'talos/unreachable', 'True'],
-    ['its kubelet says that it is not ready', 'talos/unreachable', 'False'],
-    ['something with other keys answers', 'talos/foreign-certificate', 'Unknown'],
-  ] as const)('waits while %s, and refuses when that does not end', async (_what, answer, ready) => {
+    ['its kubelet reports Ready', 'talos/unreachable', 'True'],
+    ['its kubelet reports NotReady', 'talos/unreachable', 'False'],
+    ['a host with a foreign certificate responds', 'talos/foreign-certificate', 'Unknown'],
+  ] as const)('waits while %s, and refuses if that persists', async (_what, answer, ready) => {
     const { check, clock } = listening(answer, ready);
     expect(await check()).toMatchObject({ kind: 'blocked' });
     await clock.sleep(minutes(3));
     await expect(check()).rejects.toMatchObject({ code: 'installer/not-silent' });
   });
 
-  it('hears its kubelet, too, when that has another name, by its address', async () => {
+  it('finds the kubelet by address when the node has another name', async () => {
     const { check, world, clock } = listening('talos/unreachable', 'True', 'host-17');
     expect(await check()).toEqual({
       kind: 'blocked',
-      reason: 'its kubelet still reports to Kubernetes as the node host-17',
+      reason: 'its kubelet still reports to Kubernetes as node host-17',
     });
     world.ready = 'Unknown';
     await check();
@@ -117,7 +117,7 @@ describe('proveSilent', () => {
     expect(await check()).toEqual({ kind: 'done' });
   });
 
-  it('begins anew with the minute after a sign of life', async () => {
+  it('restarts the minute after a sign of life', async () => {
     const { check, clock, world } = listening('talos/unreachable');
     await check();
     await clock.sleep(seconds(50));

@@ -12,22 +12,25 @@ const notSilent = defineFault<{ name: string; why: string }>('installer/not-sile
   kind: 'operator',
   exitCode: 3,
   title: ({ name, why }) => `${name} is not dead: ${why}`,
-  state: () => 'Nothing more was taken from it.',
+  state: () => 'The operation stopped here.',
   remedy: ({ name }) =>
-    `Run rackwright reset without --dead for ${name}: it leaves by itself and its disk is wiped. If it is to be taken for dead, switch it off first.`,
+    `Run rackwright reset for ${name} without --dead: it leaves gracefully and its disk is wiped. To treat it as dead, power it off first.`,
 });
 
-/** A reboot, or a switch that starts anew, is over by then; Kubernetes misses a node after 40 to 50 s. */
+/** Long enough for a reboot or a network switch restart. Kubernetes notices a lost node after 40 to 50 s. */
 const silentSpan: Millis = seconds(60);
-/** For how long it is waited for that Kubernetes misses it or answers at all, and that nobody else answers at its address. */
+/**
+ * How long to wait for Kubernetes to mark the node Unknown or to respond at all, and for an unidentified host at the
+ * address to go away.
+ */
 const patience: Millis = minutes(3);
 
 export interface ProveSilent {
-  /** Its name in the rack file. */
+  /** The machine's name in the rack file. */
   readonly name: string;
-  /** Where it may answer. */
+  /** All addresses at which it might respond. */
   readonly addresses: () => readonly string[];
-  /** Whether it is this machine that answers there, and not the one that has its place now. */
+  /** Whether the responding host is this machine and not its replacement. */
   readonly isIt: (identity: Identity) => boolean;
   readonly look: Look;
   readonly kube: UseKube;
@@ -35,9 +38,10 @@ export interface ProveSilent {
 }
 
 /**
- * A machine answers nobody: its Talos at none of its addresses for a minute, and its kubelet not to Kubernetes. Where Kubernetes does not
- * answer either, which may be for want of this very machine, it is listened to for three minutes. Only reads.
- * Silence proves no death, so this is what a person is asked on top of, never instead.
+ * Read-only step that confirms a machine is unreachable: for one minute, Talos responds at none of its addresses and
+ * its kubelet does not report to Kubernetes. If the Kubernetes API is down too, possibly because of this machine, the
+ * wait is three minutes. Unreachable does not prove dead, so this step adds to the operator's confirmation and never
+ * replaces it.
  */
 export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveSilent): Step {
   let silentSince: Millis | undefined;
@@ -51,7 +55,7 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
       const node = await nodeOf(name, addresses(), client, signal);
       const conditions = (node?.['status'] as NodeStatus | undefined)?.conditions ?? [];
       const ready = conditions.find(({ type }) => type === 'Ready');
-      // False is the kubelet's own word, too; Unknown is what Kubernetes says when it hears nothing.
+      // Ready=False is still reported by the kubelet. Only Unknown means that Kubernetes hears nothing from it.
       return ready === undefined || ready.status === 'Unknown' ? undefined : stillReports(name, node);
     }).catch((thrown: unknown) => {
       if (faultFrom(thrown).kind !== 'environment') throw thrown;
@@ -61,7 +65,7 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
   };
   return {
     id: `silent/${name}`,
-    title: `${name} answers nobody`,
+    title: `Confirm that ${name} is unreachable`,
     machine: name,
     after: [],
     timeout: minutes(10),
@@ -79,8 +83,8 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
       if (now - silentSince >= (isKubeSilent ? patience : silentSpan)) return done;
       return blocked(
         isKubeSilent
-          ? 'is silent, and so is Kubernetes; it is listened to for three minutes'
-          : 'is silent; it is listened to for a minute',
+          ? 'is unreachable, and the Kubernetes API is too; watching for 3 minutes'
+          : 'is unreachable; watching for 1 minute',
       );
     },
   };
@@ -88,10 +92,13 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
 
 type Listening = Omit<ProveSilent, 'kube' | 'clock'>;
 
-/** A backup lies between the proof of silence and what rests on it, and may take minutes. */
+/**
+ * Rechecks that the machine is unreachable. The backup between the first check and the steps that rely on it can take
+ * minutes.
+ */
 export const stillSilentGate = (listening: Listening): Gate => ({
   id: 'still-silent',
-  title: 'The dead machine has not come back',
+  title: 'The dead machine is still unreachable',
   isFinal: true,
   async check(_found, signal) {
     const doubt = await hearTalos(listening, signal);
@@ -99,7 +106,7 @@ export const stillSilentGate = (listening: Listening): Gate => ({
   },
 });
 
-/** Throws when the machine answers; gives why it is open who does. */
+/** Throws if the machine responds. Returns a reason if a host responds that cannot be identified. */
 async function hearTalos({ name, addresses, isIt, look }: Listening, signal: AbortSignal): Promise<string | undefined> {
   for (const address of addresses()) {
     const answer = await look(address, signal).catch((thrown: unknown) => faultFrom(thrown));
@@ -107,7 +114,7 @@ async function hearTalos({ name, addresses, isIt, look }: Listening, signal: Abo
       const macs = answer.links.filter(({ isPhysical }) => isPhysical).map(({ mac }) => mac);
       const { uuid } = answer;
       if (!isIt({ macs, ...(uuid === undefined ? {} : { uuid }) })) continue;
-      throw notSilent({ name, why: `its Talos answers at ${address} and is ${answer.stage}` });
+      throw notSilent({ name, why: `Talos responds at ${address} (stage: ${answer.stage})` });
     }
     if (answer.kind === 'bug') throw answer;
     if (answer.code !== 'talos/unreachable') return answer.message;
@@ -115,7 +122,7 @@ async function hearTalos({ name, addresses, isIt, look }: Listening, signal: Abo
   return undefined;
 }
 
-/** A kubelet may have another name than its machine: the node of that name, or else one with an address of the machine. */
+/** Finds the machine's Node by name, or else by address, since a kubelet may use a different name. */
 async function nodeOf(name: string, addresses: readonly string[], client: KubeClient, signal: AbortSignal) {
   const node = await client.get('v1', 'Node', name, undefined, signal);
   if (node !== undefined) return node;
@@ -124,7 +131,7 @@ async function nodeOf(name: string, addresses: readonly string[], client: KubeCl
 }
 
 const stillReports = (name: string, node: KubeObject | undefined): string =>
-  `its kubelet still reports to Kubernetes${node === undefined || node.metadata.name === name ? '' : ` as the node ${node.metadata.name}`}`;
+  `its kubelet still reports to Kubernetes${node === undefined || node.metadata.name === name ? '' : ` as node ${node.metadata.name}`}`;
 
 interface NodeStatus {
   readonly conditions?: readonly { readonly type: string; readonly status: string }[];

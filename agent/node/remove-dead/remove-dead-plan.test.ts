@@ -27,7 +27,7 @@ const clusterOf = (...names: readonly string[]): EtcdCluster => ({
 function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
   const entry = healthySpec.machines.find((one) => one.name === name)!;
   const left: bigint[] = [];
-  const kube = () => Promise.reject(new Error('Kubernetes is not asked here'));
+  const kube = () => Promise.reject(new Error('unexpected Kubernetes call'));
   const step = { id: 'claim-cluster', title: '', after: [], timeout: minutes(1), check: async () => done };
   const told: string[] = [];
   const power = { by: 'its switch', status: async () => switched, off: async (how: string) => void told.push(how) };
@@ -46,7 +46,7 @@ function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
 }
 
 describe('removeDeadPlan', () => {
-  it('proves silence, takes a backup, remembers the machine, and only then tells etcd, and Kubernetes after that', () => {
+  it('confirms unreachability, backs up and quarantines before removing from etcd, then Kubernetes', () => {
     const { plan } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3'));
     expect(plan.map(({ id, after }) => [id, after])).toEqual([
       ['silent/cp-2', []],
@@ -58,7 +58,7 @@ describe('removeDeadPlan', () => {
     ]);
   });
 
-  it('switches a machine off that has a switch, and takes nothing from it while that says that it is on', async () => {
+  it('fences a machine with power control, and removes nothing while it reports on', async () => {
     const cluster = clusterOf('cp-1', 'cp-2!', 'cp-3');
     const { plan, told, apply, left } = planFor('cp-2', cluster, 'on');
     expect(plan.slice(0, 3).map(({ id, after }) => [id, after])).toEqual([
@@ -73,14 +73,14 @@ describe('removeDeadPlan', () => {
     await planFor('cp-2', cluster, 'off').apply();
   });
 
-  it('removes the member by its id while all others are well', async () => {
+  it('removes the member by ID while all others are healthy', async () => {
     const { check, apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3'));
     expect(await check()).toMatchObject({ kind: 'todo', memory: { member: '2' } });
     await apply();
     expect(left).toEqual([2n]);
   });
 
-  it('refuses while another member is unwell though etcd would bear it', async () => {
+  it('refuses while another member is unhealthy, even if quorum would hold', async () => {
     const { apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3', 'cp-4', 'cp-5!'));
     await expect(apply()).rejects.toMatchObject({
       code: 'installer/quorum-in-danger',
@@ -89,19 +89,19 @@ describe('removeDeadPlan', () => {
     expect(left).toEqual([]);
   });
 
-  it('does not switch off a silent machine whose vote may be needed by now', async () => {
+  it('does not power off an unreachable machine whose vote may be needed', async () => {
     const { plan, told } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3!'), 'on');
     await expect(applyStep(plan[1]!)).rejects.toMatchObject({ code: 'installer/quorum-in-danger' });
     expect(told).toEqual([]);
   });
 
-  it('has nothing to remove of a worker, nor of a member that has gone already', async () => {
+  it('removes no member for a worker, or for a member that has already left', async () => {
     const cluster = clusterOf('cp-1', 'cp-3');
     expect(await planFor('node-1', cluster).check()).toEqual({ kind: 'done' });
     expect(await planFor('cp-2', cluster).check()).toEqual({ kind: 'done' });
   });
 
-  it('is in doubt while a silent member may be the machine under another name', async () => {
+  it('is blocked while an unreachable member may be this machine under another name', async () => {
     expect(await planFor('cp-2', clusterOf('cp-1', 'old-name!', 'cp-3')).check()).toMatchObject({ kind: 'blocked' });
   });
 });

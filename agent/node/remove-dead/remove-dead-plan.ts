@@ -13,19 +13,19 @@ import { type ProveSilent, proveSilent, stillSilentGate } from './prove-silent.t
 export interface RemoveDeadSite {
   readonly entry: MachineSpec;
   readonly silence: Omit<ProveSilent, 'name'>;
-  /** Absent when a person has said that it is off. */
+  /** Absent when the operator has confirmed that the machine is off. */
   readonly fence?: Fence | undefined;
   readonly backup: Omit<BackUpFirst, 'after'>;
   readonly removed: { readonly isNoted: () => boolean; readonly note: () => Promise<void> };
   readonly etcd: Pick<LeaveEtcd, 'ask' | 'leave'>;
-  /** Absent when Kubernetes does not answer: then nobody can take the node out of it, and the plan does not say so. */
+  /** Absent when Kubernetes is unreachable. The Node cannot be deleted then, and the plan omits that step. */
   readonly kube: UseKube | undefined;
   readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
 }
 
 /**
- * A machine that answers nobody, out of etcd and Kubernetes; nothing on its disk changes. Its member of etcd goes only while
- * every other member is well.
+ * Plan that removes an unreachable machine from etcd and Kubernetes without touching its disk. Its etcd member is
+ * removed only while all other members are healthy.
  */
 export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, kube, claim }: RemoveDeadSite): Plan {
   const { name } = entry;
@@ -38,7 +38,7 @@ export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, k
     ...etcd,
     entry,
     after: [noted.id],
-    own: async () => ({ kind: 'unclear', reason: `${name} does not answer` }),
+    own: async () => ({ kind: 'unclear', reason: `${name} is unreachable` }),
   });
   const gates = [
     stillSilentGate({ ...silence, name }),

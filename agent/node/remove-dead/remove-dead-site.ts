@@ -9,7 +9,7 @@ import type { Fence } from './fence.ts';
 import { notNow } from './not-now.ts';
 import type { RemoveDeadSite } from './remove-dead-plan.ts';
 
-/** Joins the steps that take a silent machine out of its cluster to what is left of that. */
+/** Builds the dependencies for removing an unreachable machine from the rest of its cluster. */
 export function removeDeadSite(
   rack: OpenRack,
   entry: MachineSpec,
@@ -20,7 +20,7 @@ export function removeDeadSite(
   const { spec } = options.rackFile;
   const others = spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
   const installed = () => memory.installOf(name).macs;
-  // By what it was installed with: the rack file may mean the machine already that takes its place.
+  // Match by the MAC addresses recorded at install: the rack file may already describe the replacement.
   const isIt = (identity: Identity) =>
     installed().length === 0 ? isMeant(entry, identity) : identity.macs.some((mac) => installed().includes(mac));
   const machines = (): readonly Machine[] => {
@@ -42,10 +42,11 @@ export function removeDeadSite(
     removed: {
       isNoted: () => !memory.installOf(name).isBegun && memory.removedMachines().some((one) => one.name === name),
       async note() {
-        // All that is known of it: what it was installed with, what was seen of it, and else what the rack file says.
+        // Collect every known MAC address: those recorded at install (or else the rack file's), and those observed
+        // since.
         const own = installed().length > 0 ? installed() : [entry.mac ?? ''];
         const macs = [...new Set([...own, ...machines().flatMap((one) => one.macs)])].filter((mac) => mac !== '');
-        // Without one it could not be held when it comes back.
+        // Without a MAC address the machine could not be held if it returns.
         if (macs.length === 0) throw notNow({ name, why: 'none of its MAC addresses is known' });
         await memory.keepRemoval(name, macsToHold(macs, memory.removedMachines()));
       },

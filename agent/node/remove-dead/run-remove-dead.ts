@@ -16,7 +16,9 @@ import { notNow } from './not-now.ts';
 import { removeDeadPlan } from './remove-dead-plan.ts';
 import { removeDeadSite } from './remove-dead-site.ts';
 
-/** A machine that will never answer again, out of the cluster; it may leave the rack file then. Never throws. */
+/**
+ * Removes a permanently dead machine from the cluster, after which it can be deleted from the rack file. Never throws.
+ */
 export const runRemoveDead = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, removeDead);
 
@@ -29,7 +31,10 @@ const removeDead = ({ rackFile, machine: name, approval }: ResetOptions): RackJo
     propose: (rack) => proposeRemoveDead(rack, ensureMachine(rackFile.spec, name), { approval }),
   });
 
-/** A silent machine out of etcd and Kubernetes. Its silence is proven before anybody is asked, and once more after that. */
+/**
+ * Proposes removing an unreachable machine from etcd and Kubernetes. Unreachability is confirmed before the operator is
+ * prompted, and again afterwards.
+ */
 export async function proposeRemoveDead(
   rack: OpenRack,
   entry: MachineSpec,
@@ -49,7 +54,7 @@ export async function proposeRemoveDead(
   return {
     view,
     async ensureReady() {
-      // Without a majority of etcd Kubernetes does not answer either, so etcd comes first.
+      // Check etcd first: without quorum, Kubernetes is unreachable too.
       const leave = plan.find(({ id }) => id === `leave-etcd/${name}`);
       const leaving = await leave?.check({ uncertain: false, confirmed: false }, stop);
       if (leaving?.kind === 'blocked') throw notNow({ name, why: leaving.reason });
@@ -61,18 +66,18 @@ export async function proposeRemoveDead(
     ask() {
       if (fence !== undefined) return askApproval(view, [], approval);
       emit({ type: 'plan.doubted', reason: onlyAPerson(name) });
-      return askApproval(view, [name], approval, 'gives up');
+      return askApproval(view, [name], approval, 'permanently removes');
     },
     assumed: 'flags',
-    // Its silence is proven anew: the answer may have taken long.
+    // A fresh plan confirms unreachability again, because the prompt may have been open for a long time.
     plan: planNow,
     ...endingOf(rack, {
       name,
-      what: `${name} is out of the cluster; its disk was not touched: wipe it before it is used again`,
+      what: `${name} was removed from the cluster; its disk was not touched, so wipe it before reuse`,
       isKubeThere,
     }),
   };
 }
 
 const onlyAPerson = (name: string) =>
-  `Only a person can know that ${name} is switched off and stays so. If it still runs, its pods run twice and may write the same volumes.`;
+  `Cannot verify that ${name} is powered off and will stay off: make sure of that yourself. If it is still running, its pods run twice and may write to the same volumes.`;

@@ -3,11 +3,11 @@ import type { KubeClient } from '../../../cluster/index.ts';
 import { linstorExchange } from '../../../simulator/recordings/linstor-exchange.ts';
 import { evacuateNode } from './evacuate-node.ts';
 
-describe('copies on a machine that leaves', () => {
+describe('evacuating a node', () => {
   it.each([
     ['node-evacuate-again', 'agent/copies-left'],
     ['node-evacuate', 'kube/linstor-refused'],
-  ])('are not waited for after what a real LINSTOR said in %s', async (name, code) => {
+  ])('fails instead of waiting on the recorded LINSTOR response %s', async (name, code) => {
     const { status, answer, request } = linstorExchange(name);
     const client = {
       list: async () => [{ metadata: { name: 'linstor-controller' } }],

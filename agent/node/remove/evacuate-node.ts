@@ -8,22 +8,25 @@ import { describeEvacuation, reasonsNotToEvacuate } from './judge-copies.ts';
 const copiesLeft = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-left', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reasons }) => `Not all volumes can move off ${name}: ${reasons.join('; ')}`,
-  state: ({ name }) => `${name} is a member of the cluster as before, and no copy was given up.`,
+  title: ({ name, reasons }) => `Cannot move all volumes off ${name}: ${reasons.join('; ')}`,
+  state: ({ name }) => `${name} is still a cluster member, and no replica was deleted.`,
   remedy: ({ name }) =>
-    `Give another machine a pool (rackwright storage apply), or delete copies that are not needed. If rackwright storage status shows ${name} as EVACUATE: linstor node restore ${name}. Then run the same command again.`,
+    `Add a storage pool on another machine (rackwright storage apply), or delete unneeded replicas. If rackwright storage status shows ${name} as EVACUATE, run linstor node restore ${name}. Then run the same command again.`,
 });
 
-/** No volume has a part on the node. LINSTOR is told once: each further time it would make further copies. Fault `agent/copies-left`. */
+/**
+ * Step that moves all LINSTOR resources off a node. The evacuation is requested only once, because each repeat would
+ * create more replicas. Fault `agent/copies-left`.
+ */
 export const evacuateNode = (name: string, kube: UseKube, after: readonly string[]): Step => ({
   id: `evacuate/${name}`,
-  title: `Copies of volumes move off ${name}`,
+  title: `Evacuate volume replicas from ${name}`,
   machine: name,
   after,
   timeout: minutes(24 * 60),
   async check(_past, signal) {
     const reading = await kube((client) => readStorage(client, signal));
-    if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR tells of no node');
+    if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR lists no nodes');
     const left = describeEvacuation(reading, name);
     if (left === undefined) return done;
     if (reading.nodes.some((node) => node.name === name && node.flags.includes('EVACUATE'))) return blocked(left);

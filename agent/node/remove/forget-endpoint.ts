@@ -4,7 +4,7 @@ import { openSite } from '../../../installer/plan/install-site.ts';
 import { writeAccessFile } from '../../../installer/steps/write-access-file.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
-/** The talosconfig names the machine no more, so that nobody asks it who asks for the cluster. */
+/** Step that removes the machine from the talosconfig, so that clients stop using it as an endpoint. */
 export function forgetEndpoint(rack: OpenRack, { name, address }: MachineSpec): Step {
   const { options } = rack;
   const { spec } = options.rackFile;

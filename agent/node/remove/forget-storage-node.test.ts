@@ -11,7 +11,7 @@ const offline = {
   nodes: online.nodes.map((node) => (node.name === 'n1' ? { ...node, connection: 'OFFLINE' } : node)),
 };
 
-/** What the step makes of readings that come 15 s after each other. */
+/** Returns the step's verdicts for readings taken 15 s apart. */
 async function verdictsOn(...readings: readonly (StorageReading | undefined)[]): Promise<string> {
   const kinds: string[] = [];
   const kube = (async () => readings[kinds.length]) as UseKube;
@@ -20,16 +20,16 @@ async function verdictsOn(...readings: readonly (StorageReading | undefined)[]):
   return kinds.join(' ');
 }
 
-describe('a node that LINSTOR is to forget', () => {
-  it('is declared lost when all volumes were whole without it for 25 s', async () => {
+describe('removing a lost node from LINSTOR', () => {
+  it('declares it lost once all volumes have been healthy without it for 25 s', async () => {
     expect(await verdictsOn(offline, offline, offline)).toBe('blocked blocked todo');
   });
 
-  it('is watched from the start again when it was online in between', async () => {
+  it('restarts the wait if the node was online in between', async () => {
     expect(await verdictsOn(offline, online, offline, offline, offline)).toBe('blocked blocked blocked blocked todo');
   });
 
-  it('counts as forgotten only when LINSTOR tells of the others', async () => {
+  it('is done only when LINSTOR lists the other nodes', async () => {
     const others = { ...online, nodes: online.nodes.filter(({ name }) => name !== 'n1') };
     expect(await verdictsOn(undefined, { ...online, nodes: [] }, others)).toBe('blocked blocked done');
   });

@@ -12,19 +12,22 @@ import { snapshotsAtStake } from './left-behind.ts';
 const stillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-needed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reasons }) => `The disks of ${name} may have data that nobody else has: ${reasons.join('; ')}`,
+  title: ({ name, reasons }) => `The disks of ${name} may hold the only copy of some data: ${reasons.join('; ')}`,
   state: ({ name }) =>
-    `${name} is out of the cluster. LINSTOR still knows it, and its disks for data were not touched.`,
+    `${name} was removed from the cluster. It is still registered in LINSTOR, and its data disks were not touched.`,
   remedy: ({ name }) =>
-    `Keep those disks. Mend what rackwright storage status shows and run the same command again; or move them into a successor: rackwright node replace ${name} --keep-storage; or give the data up: linstor node lost ${name}`,
+    `Keep those disks. Fix the problems shown by rackwright storage status and run the same command again; or move the disks to a replacement: rackwright node replace ${name} --keep-storage; or discard the data: linstor node lost ${name}`,
 });
 
-/** LINSTOR forgets a node that is gone, when all its volumes were seen whole without it for 25 s. Fault `agent/copies-needed`. */
+/**
+ * Step that declares a node lost in LINSTOR, once all its volumes have been healthy without it for 25 s. Fault
+ * `agent/copies-needed`.
+ */
 export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock, 'monotonic'>): Step {
   let wholeSince: Millis | undefined;
   return {
     id: `forget-storage/${name}`,
-    title: `LINSTOR forgets ${name}`,
+    title: `Remove ${name} from LINSTOR`,
     machine: name,
     after: [],
     timeout: minutes(10),
@@ -33,16 +36,16 @@ export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock
       const since = wholeSince;
       wholeSince = undefined;
       const reading = await kube((client) => readStorage(client, signal));
-      if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR tells of no node');
+      if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR lists no nodes');
       const node = reading.nodes.find((one) => one.name === name);
       if (node === undefined) return done;
-      if (node.connection !== 'OFFLINE') return blocked(`LINSTOR calls it ${node.connection}`);
+      if (node.connection !== 'OFFLINE') return blocked(`LINSTOR reports it as ${node.connection}`);
       const reasons = reasonsNotToLose(reading, name);
       if (reasons.length > 0) throw stillNeeded({ name, reasons });
       wholeSince = since ?? clock.monotonic();
       return clock.monotonic() - wholeSince < cutShowsWithin
-        ? blocked('looks whether all volumes stay whole without it')
-        : todo('LINSTOR waits for it');
+        ? blocked('checking that all volumes stay healthy without it')
+        : todo('is still registered in LINSTOR');
     },
     apply: (_found, signal) => kube(async (client) => (await findLinstor(client, signal))?.declareLost(name)),
   };
@@ -50,7 +53,7 @@ export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock
 
 const snapshotsElsewhere = (name: string, kube: UseKube): Gate => ({
   id: 'snapshots-elsewhere',
-  title: 'Other machines have each of its snapshots',
+  title: 'Every snapshot on the machine also exists elsewhere',
   isFinal: true,
   async check(_found, signal) {
     const reasons = await kube((client) => snapshotsAtStake(client, name, signal));

@@ -11,7 +11,10 @@ import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
 import { backupSite } from '../../etcd/backup/backup-site.ts';
 import { forgetStorageNode } from './forget-storage-node.ts';
 
-/** Has LINSTOR forget a machine that is out of the cluster; `undefined` where there is nothing to ask for. Fault `agent/copies-needed`. */
+/**
+ * Removes a machine that has left the cluster from LINSTOR. Returns `undefined` if there is nothing to do or Kubernetes
+ * is unreachable. Fault `agent/copies-needed`.
+ */
 export async function forgetStorage(
   rack: OpenRack,
   entry: MachineSpec,
@@ -19,7 +22,7 @@ export async function forgetStorage(
 ): Promise<RunOutcome | undefined> {
   const { name } = entry;
   if (!(await isKubernetesThere(rack))) {
-    const reason = `Kubernetes does not answer: LINSTOR, if there is one, still counts on the disks of the old ${name}.`;
+    const reason = `Kubernetes is unreachable, so the old ${name} and its disks stay registered in LINSTOR, if that is installed.`;
     rack.options.emit({ type: 'plan.doubted', reason });
     return undefined;
   }
@@ -30,11 +33,14 @@ export async function forgetStorage(
   ]);
   return runProposal(
     rack,
-    await proposeSteps(rack, plan, { machines: [entry], approval, done: `LINSTOR has forgotten ${name}` }),
+    await proposeSteps(rack, plan, { machines: [entry], approval, done: `${name} was removed from LINSTOR` }),
   );
 }
 
-/** A controller that is silent may have run on this very machine: the step waits for it. */
+/**
+ * Whether LINSTOR may still list the node. True if the controller is unreachable: it may have run on this machine, and
+ * the step waits for it.
+ */
 const mayBeKnown = ({ cluster, options: { stop } }: OpenRack, name: string) =>
   cluster.kube(async (client) => {
     if ((await findLinstor(client, stop)) === undefined) return false;

@@ -1,22 +1,23 @@
 import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
 import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import { isApart } from '../../storage/repair/plan-copies.ts';
 
-/** Resources of which a node has the data. Clients and tie-breakers hold none. */
+/** Returns the resources with a diskful replica on the node. Diskless clients and tie-breakers hold no data. */
 const copiesOn = (reading: StorageReading, name: string) =>
   resourcesOn(reading, name).filter(([, replicas]) =>
     replicas.some(({ node, isDiskless }) => node === name && !isDiskless),
   );
 
-/** Why the copies on a node that runs cannot all be made anew elsewhere, a sentence each. */
+/** Returns one reason for each replica on a running node that cannot be recreated elsewhere. */
 export const reasonsNotToEvacuate = (
   reading: StorageReading,
   name: string,
   wished: ReadonlyMap<string, WishedCopies>,
 ): readonly string[] =>
   copiesOn(reading, name).flatMap(([resource, replicas]) => {
-    if (replicas.some(({ hasDrbd }) => !hasDrbd)) return [`${resource} is a local volume, which nobody copies`];
+    if (replicas.some(({ hasDrbd }) => !hasDrbd)) return [`${resource} is a local volume and is not replicated`];
     const [trouble] = resourceTroubles(replicas, reading.nodes);
     if (trouble !== undefined) return [`${resource}: ${trouble}`];
     const copies = replicas.filter(({ isDiskless }) => !isDiskless);
@@ -24,30 +25,31 @@ export const reasonsNotToEvacuate = (
       .filter((pool) => pool.problems.length + nodeTroubles(pool.node, reading.nodes).length === 0)
       .filter((pool) => copies.some(({ volumes }) => volumes[0]?.pool === pool.name))
       .filter((pool) => copies.every(({ node }) => node !== pool.node));
-    if (places.length === 0) return [`${resource} has a copy on every machine that has its pool`];
+    if (places.length === 0) return [`${resource} already has a replica on every node with its storage pool`];
     const staying = copies.filter(({ node }) => node !== name);
     return places.some((pool) => isApart(pool, staying, wished.get(resource)?.zones))
       ? []
-      : [`${resource} has a copy in every failure domain that has a pool for it`];
+      : [`${resource} already has a replica in every failure domain with a pool for it`];
   });
 
-/** Why the copies on a node that is gone may still be needed, a sentence each. */
+/** Returns one reason for each replica on a lost node that may still be needed. */
 export const reasonsNotToLose = (reading: StorageReading, name: string): readonly string[] =>
   copiesOn(reading, name).flatMap(([resource, replicas]) => {
     const left = replicas.filter(({ node }) => node !== name);
-    if (left.every(({ isDiskless, hasDrbd }) => isDiskless || !hasDrbd)) return [`${resource} has its only copy there`];
-    // One that is alone calls itself current also when it was cut off long before.
+    if (left.every(({ isDiskless, hasDrbd }) => isDiskless || !hasDrbd))
+      return [`${resource} has its only replica there`];
+    // An isolated replica reports UpToDate even if it was disconnected long ago.
     if (left.length * 2 <= replicas.length)
-      return [`${resource} has no majority without it, so nobody knows whether what is left is current`];
-    // A tie-breaker has no data by which it could tell the one that is left that it is behind.
+      return [`${resource} has no quorum without it, so the remaining replicas may be outdated`];
+    // A tie-breaker has no data, so it cannot tell the remaining replica that it is outdated.
     if (left.every(({ isDiskless, isUnusable }) => isDiskless || isUnusable))
-      return [`DRBD lets nobody use what is left of ${resource}, which may be behind`];
+      return [`DRBD will not promote the remaining replicas of ${resource}, which may be outdated`];
     return resourceTroubles(left, reading.nodes)
       .slice(0, 1)
       .map((trouble) => `${resource}: ${trouble}`);
   });
 
-/** What an evacuation is waiting for; `undefined` when nothing is left on the node. */
+/** Describes what an evacuation is waiting for. Returns `undefined` once nothing is left on the node. */
 export function describeEvacuation(reading: StorageReading, name: string): string | undefined {
   const left = resourcesOn(reading, name).map(([resource, replicas]) => {
     const filling = replicas.flatMap(({ node, isDiskless, volumes }) =>
@@ -57,5 +59,5 @@ export function describeEvacuation(reading: StorageReading, name: string): strin
     );
     return resource + (filling[0] ?? '');
   });
-  return left.length === 0 ? undefined : `${left.length} still on it: ${left.slice(0, 5).join(', ')}`;
+  return left.length === 0 ? undefined : `${plural(left.length, 'resource')} remaining: ${left.slice(0, 5).join(', ')}`;
 }

@@ -5,15 +5,15 @@ import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
 import { forgetStorage } from './forget-storage.ts';
 import { leaveCluster } from './run-remove.ts';
 
-/** All four workers run; node-1, node-2 and node-3 have the volume `orders`. */
+/** Four running workers. node-1, node-2 and node-3 hold the volume `orders`. */
 async function withPools(): Promise<MortalRack> {
   const rack = await withDeadWorker();
   rack.machines.boot(rack.machine('node-1'));
   return rack;
 }
 
-describe('a machine that runs is not removed', () => {
-  it('with a volume in a local pool, and not even emptied', async () => {
+describe('a running machine is not removed', () => {
+  it('or drained if it has a volume in a local pool', async () => {
     const rack = await MortalRack.start();
     const steps: string[] = [];
     rack.kubernetes.objects.push(localVolume('orders', 'node-1'));
@@ -23,13 +23,13 @@ describe('a machine that runs is not removed', () => {
     expect(await rack.run(leaveCluster, 'node-1')).toBe('done');
   });
 
-  it('with a snapshot that nobody else has', async () => {
+  it('if it has the only copy of a snapshot', async () => {
     const rack = await withPools();
     rack.kubernetes.linstor.snapshots.push({ name: 'friday', resource_name: 'orders', nodes: ['node-1'] });
     expect(await rack.run(leaveCluster, 'node-1')).toBe('agent/data-left-behind');
   });
 
-  it('with copies that LINSTOR did not tell at first; the next run moves them', async () => {
+  it('if LINSTOR reports its replicas late; the next run evacuates them', async () => {
     const rack = await withPools();
     const { volumes } = rack.kubernetes.linstor;
     vi.spyOn(volumes, 'view').mockReturnValueOnce([]);
@@ -43,10 +43,10 @@ describe('a machine that runs is not removed', () => {
 });
 
 it.each([
-  ['only it has', { nodes: ['node-1'] }, 'agent/copies-needed'],
-  ['another one has, too', { nodes: ['node-1', 'node-2'] }, 'done'],
+  ['exists only there', { nodes: ['node-1'] }, 'agent/copies-needed'],
+  ['also exists elsewhere', { nodes: ['node-1', 'node-2'] }, 'done'],
   ['was deleted', { nodes: ['node-1'], flags: ['DELETE'] }, 'done'],
-])('LINSTOR is to forget a dead machine with a snapshot that %s', async (_what, snapshot, end) => {
+])('removing a dead machine from LINSTOR with a snapshot that %s', async (_what, snapshot, end) => {
   const rack = await withDeadWorker();
   const { snapshots, pools } = rack.kubernetes.linstor;
   snapshots.push({ name: 'friday', resource_name: 'orders', ...snapshot });

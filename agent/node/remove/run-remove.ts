@@ -23,7 +23,10 @@ import { forgetStorage } from './forget-storage.ts';
 import { reasonsNotToLose } from './judge-copies.ts';
 import { afterEvacuation, leftBehind, readUnmovable } from './left-behind.ts';
 
-/** A machine out of everything that knows it, for good; it may leave the rack file then. Never throws. */
+/**
+ * Permanently removes a machine from etcd, Kubernetes, LINSTOR and the talosconfig, after which it can be deleted from
+ * the rack file. Never throws.
+ */
 export const runRemove = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, remove);
 
@@ -43,17 +46,20 @@ async function removeMachine(rack: OpenRack, entry: MachineSpec, options: ResetO
   if (outcome.kind !== 'done') return outcome;
   const early = outcomeOf(await rack.execute([forgetEndpoint(rack, entry)]));
   if (early !== undefined) return early;
-  const done = `${outcome.what}. Take ${entry.name} out of the rack file`;
+  const done = `${outcome.what}. Delete ${entry.name} from the rack file`;
   const forgotten = await forgetStorage(rack, entry, options.approval);
   return forgotten === undefined || forgotten.kind === 'done' ? { ...outcome, what: done } : forgotten;
 }
 
-/** One that answers leaves by itself and is wiped; one that does not is called dead by a person, and held when it comes back. */
+/**
+ * A reachable machine leaves gracefully and is wiped. An unreachable one is declared dead by the operator, and is held
+ * if it returns.
+ */
 export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: ResetOptions): Promise<RunOutcome> {
   const { name } = entry;
   const { stop, emit } = options;
   const slot = slotOf(rack, entry);
-  // A successor that waits says nothing of the machine that has the name in the cluster.
+  // A waiting replacement says nothing about the machine that has this name in the cluster.
   const isSuccessor = (slot.past.isConfirmed || isRemoved(rack, name)) && isOtherMachine(slot);
   const seen = isSuccessor
     ? undefined
@@ -69,7 +75,7 @@ export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: 
   return seen === undefined ? runProposal(rack, await proposeRemoveDead(rack, entry, options)) : resetIt(rack, options);
 }
 
-/** Pods first: a volume that is in use on a machine does not leave it. */
+/** Drains the node, then evacuates its replicas. Pods go first because a volume in use cannot leave the node. */
 async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: ResetOptions): Promise<RunOutcome> {
   const { name } = entry;
   const { claim, cluster, journal } = rack;
@@ -81,7 +87,7 @@ async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: 
     ...(await proposeSteps(rack, [claim.step, cordon, drain, saved, move], {
       machines: [entry],
       approval,
-      done: `no volume is on ${name}`,
+      done: `no volumes remain on ${name}`,
     })),
     ensureReady: () => move.check(journal.pastOf(move.id), stop).then(() => undefined),
   });
@@ -94,7 +100,10 @@ async function resetIt(rack: OpenRack, options: ResetOptions): Promise<RunOutcom
   return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
 }
 
-/** Without Kubernetes nobody tells; then what DRBD has open on the machine is looked at before its disk is wiped. */
+/**
+ * Reads the node's storage state. Returns `undefined` if Kubernetes is unreachable; the reset then checks the machine's
+ * own DRBD devices before wiping.
+ */
 const lookAtStorage = ({ cluster, options }: OpenRack, name: string) =>
   cluster
     .kube(async (client) => ({
@@ -104,6 +113,6 @@ const lookAtStorage = ({ cluster, options }: OpenRack, name: string) =>
     .catch((thrown: unknown) => {
       const fault = faultFrom(thrown);
       if (fault.kind !== 'environment') throw fault;
-      options.emit({ type: 'plan.doubted', reason: `Nobody could ask LINSTOR, if there is one: ${fault.message}.` });
+      options.emit({ type: 'plan.doubted', reason: `Cannot query LINSTOR, if it is installed: ${fault.message}.` });
       return undefined;
     });

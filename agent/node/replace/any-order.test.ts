@@ -14,7 +14,7 @@ const anyName = fc.constantFrom('cp-1', 'cp-2', 'cp-2', 'cp-3', 'node-1');
 const anyTurn = fc.record({
   what: fc.constantFrom('dies', 'returns', 'remove', 'replace', 'dies, remove', 'dies, replace'),
   name: anyName,
-  /** Behind a step of the command; without a name, to the machine that it is about. */
+  /** An event after a step of the command. Without a name it affects the command's own machine. */
   meanwhile: fc.record({
     after: fc.constantFrom('silent', 'drain', 'backup', 'quarantine', 'leave-etcd', 'reset', 'delete-node', 'no step'),
     what: fc.constantFrom('dies', 'returns', 'broken off'),
@@ -25,7 +25,7 @@ type Turn = typeof anyTurn extends fc.Arbitrary<infer One> ? One : never;
 
 const reached = new Set<string>();
 
-/** `node replace`, of whose install only the gates are the real ones. */
+/** Runs `node replace`. Of the install, only the gates are real. */
 const replaceOn =
   (rack: MortalRack, twins: string[]): MortalCommand =>
   async (open, entry, wish) => {
@@ -40,7 +40,7 @@ const replaceOn =
     const answer = await askGates(withPredecessorGates(open, [step])[0]?.gates ?? [], undefined, wish.stop);
     if (answer.kind === 'stop') throw answer.fault;
     if (answer.kind === 'wait') return { kind: 'interrupted' };
-    // One that is off and not banned would come back unnoticed.
+    // A machine that is off and not quarantined could return unnoticed.
     for (const { config, isOn, mac } of rack.machines.all)
       if (config?.name === name && (isOn || open.memory.findRemoved([mac]) === undefined)) twins.push(mac);
     await rack.install(name);
@@ -83,7 +83,7 @@ async function live(controlPlanes: number, turns: readonly Turn[]): Promise<void
   }
 }
 
-it('no order of deaths, returns, removals and replacements costs the majority, gives one name to two, or wipes who was not named', {
+it('no sequence of failures, returns, removals and replacements loses quorum, duplicates a name or wipes an unconfirmed machine', {
   timeout: 600_000,
 }, async () => {
   const turns = fc.array(anyTurn, { minLength: 1, maxLength: 10, size: 'max' });

@@ -14,21 +14,29 @@ const slot = (change: Partial<Slot>): Slot => ({
 
 describe('isToBeRemoved', () => {
   it.each<[string, boolean, Partial<Slot>]>([
-    ['it was installed and is silent', true, {}],
-    ['it was installed and answers', false, { isAlive: true }],
-    ['the rack file means another machine by its MAC address', true, { entry: { mac: fresh as never }, isAlive: true }],
+    ['it is installed and unreachable', true, {}],
+    ['it is installed and reachable', false, { isAlive: true }],
+    ['the rack file names another machine by MAC address', true, { entry: { mac: fresh as never }, isAlive: true }],
     [
-      'the rack file means another machine by its UUID',
+      'the rack file names another machine by UUID',
       true,
       { entry: { uuid: 'c0ffee00-0000-4000-8000-000000000002' }, isAlive: true },
     ],
     [
-      'the new one is being installed, and out of hearing',
+      'the replacement is being installed and is unreachable',
       false,
       { past: { isUncertain: true, isConfirmed: false, macs: [fresh] }, entry: { mac: fresh as never } },
     ],
-    ['its removal was begun', true, { past: { isUncertain: false, isConfirmed: false, macs: [old] }, isRemoved: true }],
-    ['none of its name was ever installed', false, { past: { isUncertain: false, isConfirmed: false, macs: [] } }],
+    [
+      'its removal has started',
+      true,
+      { past: { isUncertain: false, isConfirmed: false, macs: [old] }, isRemoved: true },
+    ],
+    [
+      'no machine was ever installed under the name',
+      false,
+      { past: { isUncertain: false, isConfirmed: false, macs: [] } },
+    ],
   ])('%s: %s', (_when, expected, change) => {
     expect(isToBeRemoved(slot(change))).toBe(expected);
   });

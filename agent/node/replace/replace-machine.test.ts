@@ -12,8 +12,8 @@ async function withSuccessor(copies = 3) {
   return rack;
 }
 
-describe('the node of a replaced machine in LINSTOR', () => {
-  it('stays until there is a successor, and is forgotten then, after a backup', async () => {
+describe('the LINSTOR node of a replaced machine', () => {
+  it('stays until there is a replacement, then is removed after a backup', async () => {
     const rack = await withDeadWorker();
     expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', true]);
     rack.putSpareInto('node-1');
@@ -22,13 +22,13 @@ describe('the node of a replaced machine in LINSTOR', () => {
     expect([steps, isKnown(rack)]).toEqual([['backup-etcd', 'forget-storage/node-1'], false]);
   });
 
-  it('is forgotten also when the controller is not there at first', async () => {
+  it('is removed even if the controller is unavailable at first', async () => {
     const rack = await withSuccessor();
     vi.spyOn(rack.kubernetes.client, 'askService').mockRejectedValueOnce(new Error('no endpoints'));
     expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', false]);
   });
 
-  it('keeps the successor out while it has an only copy, unless its disks move along', async () => {
+  it('blocks the replacement while it has an only replica, unless its disks are moved over', async () => {
     const rack = await withSuccessor(1);
     expect(await rack.run(vacateSlot, 'node-1')).toBe('agent/copies-needed');
     const kept = await rack.run(
@@ -38,7 +38,7 @@ describe('the node of a replaced machine in LINSTOR', () => {
     expect([kept, isKnown(rack)]).toEqual(['done', true]);
   });
 
-  it('is left alone once the install of the successor has begun', async () => {
+  it("is left alone once the replacement's install has started", async () => {
     const rack = await withDeadWorker();
     await rack.run(vacateSlot, 'node-1');
     rack.putSpareInto('node-1');
@@ -47,8 +47,8 @@ describe('the node of a replaced machine in LINSTOR', () => {
   });
 });
 
-describe('a machine whose entry means its successor', () => {
-  it.each(['backup-etcd', 'quarantine/cp-2'])('keeps its vote when it comes back behind %s', async (moment) => {
+describe('a machine whose entry already describes its replacement', () => {
+  it.each(['backup-etcd', 'quarantine/cp-2'])('stays an etcd member if it returns after %s', async (moment) => {
     const rack = await MortalRack.start();
     const old = rack.machine('cp-2');
     rack.machines.off(old);
@@ -59,16 +59,16 @@ describe('a machine whose entry means its successor', () => {
     expect([outcome === 'done', rack.machines.etcd.members.size]).toEqual([false, 3]);
   });
 
-  it('is not called removed because that one waits in maintenance mode', async () => {
+  it('is not treated as removed because the replacement is in maintenance mode', async () => {
     const rack = await MortalRack.start();
     rack.putSpareInto('node-1');
     expect(await rack.run(leaveCluster, 'node-1')).toBe('installer/not-silent');
   });
 });
 
-describe('of five members of etcd', () => {
+describe('dead etcd members', () => {
   const overriding: MortalCommand = (open, entry, wish) => {
-    const gateOverrides = new Map([['others-well', 'their room has burned']]);
+    const gateOverrides = new Map([['others-well', 'lost in a fire']]);
     return vacateSlot({ ...open, options: { ...open.options, gateOverrides } }, entry, wish);
   };
   async function without(...dead: readonly string[]) {
@@ -77,7 +77,7 @@ describe('of five members of etcd', () => {
     return rack;
   }
 
-  it('two that are dead go one after another, when the operator says why', async () => {
+  it('are removed one at a time with an override if two of five are dead', async () => {
     const rack = await without('cp-2', 'cp-3');
     expect(await rack.run(vacateSlot, 'cp-2')).toBe('installer/quorum-in-danger');
     expect(rack.journal.entries.map(({ record }) => record.type)).not.toContain('machine.removed');
@@ -85,7 +85,7 @@ describe('of five members of etcd', () => {
     expect([rack.machines.etcd.members.size, rack.machines.etcd.rashRemovals]).toEqual([3, 0]);
   });
 
-  it('none of three goes, whatever he says', async () => {
+  it('are not removed if three of five are dead, even with an override', async () => {
     const rack = await without('cp-2', 'cp-3', 'cp-4');
     expect([await rack.run(overriding, 'cp-2'), rack.machines.etcd.members.size]).toEqual([
       'installer/quorum-in-danger',

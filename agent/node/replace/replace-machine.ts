@@ -15,22 +15,22 @@ import { isOtherMachine, isToBeRemoved } from './judge-slot.ts';
 import { isRemoved, slotOf } from './slot-of.ts';
 
 export interface ReplaceWish extends AddWish {
-  /** The disks for data move into the successor: LINSTOR goes on counting on them. */
+  /** The data disks move to the replacement, so the LINSTOR node is kept. */
   readonly keepsStorage?: boolean | undefined;
 }
 
 const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `The rack file still means the dead machine by ${name}`,
-  state: ({ name }) => `${name} is out of the cluster, and nothing was installed in its place.`,
+  title: ({ name }) => `The rack file entry ${name} still identifies the dead machine`,
+  state: ({ name }) => `${name} was removed from the cluster, and no replacement was installed.`,
   remedy: ({ name }) =>
-    `Put mac or uuid, and disk, of another machine into the entry ${name}, then run rackwright node replace ${name}. If the old one was mended: wipe its disk and release it first (rackwright node release).`,
+    `Set mac or uuid, and disk, of the entry ${name} to those of the replacement, then run rackwright node replace ${name}. To reuse the repaired machine, first wipe its disk and release it (rackwright node release).`,
 });
 
 /**
- * Takes a dead machine out, then installs the one that the rack file means by its name now. Each is shown and asked for by itself, and
- * whatever an earlier run has done is not done again. Fault `agent/no-successor`.
+ * Removes a dead machine, then installs the one that the rack file now identifies by its name. Each phase is shown and
+ * approved separately, and work done by an earlier run is not repeated. Fault `agent/no-successor`.
  */
 export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: ReplaceWish): Promise<RunOutcome> {
   const early = await vacateSlot(rack, entry, wish);
@@ -42,7 +42,10 @@ export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: R
   return isMember ? { kind: 'done', what: `${entry.name} is a member of the cluster` } : outcome;
 }
 
-/** Takes the old machine out of etcd, Kubernetes and LINSTOR. Gives how the run ends, unless its successor may be installed now. */
+/**
+ * Removes the old machine from etcd, Kubernetes and LINSTOR. Returns the run's outcome, or `undefined` if the
+ * replacement can be installed now.
+ */
 export async function vacateSlot(
   rack: OpenRack,
   entry: MachineSpec,
@@ -59,10 +62,10 @@ export async function vacateSlot(
   }
   if (!isOther() && isRemoved(rack, name)) {
     if (!isDeadIn) throw noSuccessor({ name });
-    const what = `${name} is out of the cluster; put another machine into its entry of the rack file`;
+    const what = `${name} was removed from the cluster; update its rack file entry to describe the replacement`;
     return { kind: 'done', what, next: resumeCommand };
   }
-  // Once the successor is being installed, the node of this name in LINSTOR is its own.
+  // Once the replacement's install has started, the LINSTOR node with this name belongs to it.
   if (wish.keepsStorage === true || !isRemoved(rack, name)) return undefined;
   const forgotten = await forgetStorage(rack, entry, wish.approval);
   return forgotten?.kind === 'done' ? undefined : forgotten;
@@ -78,7 +81,7 @@ async function isOldThere(rack: OpenRack, entry: MachineSpec): Promise<boolean> 
   const slot = slotOf(rack, entry);
   if (!isToBeRemoved({ ...slot, isAlive, isRemoved: isRemoved(rack, entry.name) })) return false;
   if (slot.past.isConfirmed) return true;
-  // It is remembered as removed: whether that has come to its end shows without listening to it for a minute.
+  // It is recorded as removed. Check whether the removal finished, skipping the one-minute unreachability check.
   const deps = removeDeadSite(rack, entry, { isKubeThere: await isKubernetesThere(rack) });
   const rest = removeDeadPlan(deps).filter(({ id }) => !/^(silent|backup|claim)/.test(id));
   return (await checkPlan(rest, journal, options.stop)).open.length > 0;

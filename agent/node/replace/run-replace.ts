@@ -7,11 +7,11 @@ import { type NodeAddOptions, nodeAddSteps } from '../add/run-node-add.ts';
 import { type ReplaceWish, replaceMachine } from './replace-machine.ts';
 
 export interface ReplaceOptions extends NodeAddOptions, ReplaceWish {
-  /** Its name in the rack file, which the new machine gets. */
+  /** The name in the rack file, which the replacement takes over. */
   readonly machine: string;
 }
 
-/** Another machine in the place of a dead one, by its name and address. Never throws. */
+/** Replaces a dead machine with another one under the same name and address. Never throws. */
 export const runReplace = (options: ReplaceOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, replace);
 

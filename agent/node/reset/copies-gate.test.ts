@@ -49,28 +49,32 @@ const inLocalPool = { resources: [], devices: [], local: [localVolume('orders', 
 const evacuated = [{ name: 'n1', connection_status: 'ONLINE', flags: ['EVACUATE'] }];
 
 it.each<[string, string, Partial<typeof usual>]>([
-  ['whose copies are current elsewhere', 'is wiped', {}],
+  ['whose replicas are UpToDate elsewhere', 'is wiped', {}],
   ['that was evacuated', 'is wiped', { nodes: evacuated, resources: [], devices: [] }],
-  ['with a peer that is cut off', 'does not say', { resources: linstorAnswer('view-resources-disconnected') }],
+  ['with a disconnected peer', 'does not say', { resources: linstorAnswer('view-resources-disconnected') }],
   ['with a device that LINSTOR does not list', 'no LINSTOR knows', { resources: [] }],
   ['whose LINSTOR lists nothing yet', 'does not know n1', { nodes: [], resources: [], devices: [] }],
   ['with DRBD and without Kubernetes', 'DRBD is in use', { isKubeThere: false }],
   ['with a local volume', 'its only copy there', { ...alone, devices: [] }],
-  ['with an only copy on a disk for data, for a word', 'is wiped', allowed],
-  ['with an only copy, and LVM on its system disk', 'may lie on', { ...allowed, signatures: ['lvm2-pv on sda7'] }],
-  ['with an only copy in a pool of somebody else', 'may lie on', { ...allowed, pool: 'other' }],
+  ['with an only replica on a data disk, given --offline-volumes', 'is wiped', allowed],
+  [
+    'with an only replica, and LVM on its system disk',
+    'may be on the system disk',
+    { ...allowed, signatures: ['lvm2-pv on sda7'] },
+  ],
+  ['with an only replica in an unmanaged pool', 'may be on the system disk', { ...allowed, pool: 'other' }],
   ['with a volume in a local pool', 'shop/orders has its only copy there', inLocalPool],
-  ['with a volume in a local pool, for a word', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
+  ['with a volume in a local pool, given --offline-volumes', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
   [
     'with a local pool that may be on its system disk',
-    'may lie on',
+    'may be on the system disk',
     { ...inLocalPool, offlineBecause: 'scratch', signatures: ['zfs on sda7'] },
   ],
 ])('the reset of a machine %s ends with "%s"', async (_what, end, given) => {
   await expect(applyStep(planFor(given).find(({ id }) => id === 'reset/n1')!)).rejects.toThrow(end);
 });
 
-it('asks before pods and etcd are left, too', () => {
+it('evaluates the gate before the cordon and the etcd removal too', () => {
   const asking = planFor({}).filter(({ gates = [] }) => gates.some(({ id }) => id === 'drbd'));
   expect(asking.map(({ id }) => id)).toEqual(['cordon/n1', 'leave-etcd/n1', 'reset/n1']);
 });

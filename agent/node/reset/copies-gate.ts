@@ -13,16 +13,19 @@ import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
 const wouldBeLost = defineFault<{ name: string; volumes: readonly string[] }>('agent/only-copy-on-system-disk', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, volumes }) => `The only copy of ${volumes.join(', ')} may lie on the system disk of ${name}`,
+  title: ({ name, volumes }) => `The only replica of ${volumes.join(', ')} may be on the system disk of ${name}`,
   state: () => 'None of its disks was touched.',
-  remedy: () => 'Give each a copy on another machine, or delete it, and run the same command again.',
+  remedy: () => 'Replicate each volume to another machine or delete it, then run the same command again.',
 });
 
 interface CopiesGateDeps extends Pick<DrbdGate, 'kube' | 'clock'> {
   readonly find: FindMachine;
 }
 
-/** The gate of a reboot, for a machine whose system disk is wiped: no word of the operator gives up a last copy that may lie there. */
+/**
+ * The DRBD gate of a reboot, tightened for a machine whose system disk will be wiped: not even `--offline-volumes`
+ * allows losing a last replica that may be on that disk.
+ */
 export function copiesGate(
   entry: MachineSpec,
   { find, kube, clock }: CopiesGateDeps,
@@ -40,7 +43,8 @@ export function copiesGate(
       );
       if (local.length > 0 && !isSystemDiskBare(observation)) return stop(wouldBeLost({ name, volumes: local }));
       if (reading === undefined || reading.nodes.length === 0) return gate.check({ observation }, signal);
-      // One that was evacuated keeps a mark, and a broken one has no satellite: both would be held for nothing.
+      // Pass if the node has no volumes. Otherwise an evacuated node (still flagged) or a broken one (no satellite)
+      // would be held needlessly.
       if (resourcesOn(reading, name).length + local.length + drbdDevices(observation).length === 0) return pass;
       const volumes = endangered(entry, observation, reading);
       return volumes.length > 0 ? stop(wouldBeLost({ name, volumes })) : gate.check({ observation }, signal);
@@ -48,13 +52,13 @@ export function copiesGate(
   };
 }
 
-/** No pool can lie on it. */
+/** Whether the system disk is known to have no LVM or ZFS signature, so that no storage pool can be on it. */
 function isSystemDiskBare({ disks, systemDisk }: TalosObservation): boolean {
   const system = disks.find(({ name }) => name === systemDisk);
   return system !== undefined && system.isUnprobed !== true && !/lvm|zfs/i.test(system.signatures.join());
 }
 
-/** Volumes with no copy elsewhere, but for those in pools that are known to lie on other disks. */
+/** Returns the volumes with no replica elsewhere, except those in pools known to be on other disks. */
 function endangered(entry: MachineSpec, observation: TalosObservation, reading: StorageReading): readonly string[] {
   const isBare = isSystemDiskBare(observation);
   const spared = reading.pools

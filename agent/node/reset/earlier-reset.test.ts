@@ -16,13 +16,13 @@ const judge = (reset: StepPast, install: StepPast, talos: Parameters<typeof judg
 
 describe('judgeEarlierReset', () => {
   it.each<[string, Parameters<typeof judge>, string]>([
-    ['that never was', [never, installed, { mode: 'configured', bootMark: 'b1' }], 'none'],
-    ['in the boot in which it was told', [begun, never, { mode: 'configured', bootMark: 'b1' }], 'going-on'],
+    ['that never started', [never, installed, { mode: 'configured', bootMark: 'b1' }], 'none'],
+    ['requested during the current boot', [begun, never, { mode: 'configured', bootMark: 'b1' }], 'going-on'],
     ['of a machine in maintenance mode', [begun, never, { mode: 'maintenance', bootMark: 'b2' }], 'going-on'],
-    ['of a machine that was installed again', [begun, installed, { mode: 'configured', bootMark: 'b9' }], 'void'],
-    ['that came back from its disk', [begun, never, { mode: 'configured', bootMark: 'b2' }], 'failed'],
-    ['of a machine that says nothing', [begun, never, undefined], 'failed'],
-  ])('knows a reset %s', (_what, [reset, install, talos], verdict) => {
+    ['of a machine that was reinstalled', [begun, installed, { mode: 'configured', bootMark: 'b9' }], 'void'],
+    ['of a machine that booted from its disk again', [begun, never, { mode: 'configured', bootMark: 'b2' }], 'failed'],
+    ['of an unreachable machine', [begun, never, undefined], 'failed'],
+  ])('classifies a reset %s', (_what, [reset, install, talos], verdict) => {
     expect(judge(reset, install, talos)).toBe(verdict);
   });
 });

@@ -2,10 +2,13 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { RackMemory } from '../../../rack/memory/rack-memory.ts';
 
 /**
- * What a reset that was begun earlier, and not seen to end, means for a machine as it is now. `going-on`: what was approved then
- * is approved, and half of it may be done, since the machine is in the boot in which it was told, or in maintenance mode. `void`:
- * it was never told, or was installed again since, for a reset forgets the install before it tells the machine. `failed`: it
- * was told, and runs from its disk in another boot. `none`: there is no such reset.
+ * Classifies an earlier reset that started but was never confirmed, given the machine's current state.
+ * - `going-on`: the machine is still in the boot in which the reset was requested, or in maintenance mode. The earlier
+ *   approval stands, and the reset may be half done.
+ * - `void`: the request was never sent, or the machine has been reinstalled since (a reset clears the install record
+ *   before sending it).
+ * - `failed`: the request was sent, but the machine has booted from its disk again.
+ * - `none`: there is no such reset.
  */
 export function judgeEarlierReset(
   memory: Pick<RackMemory, 'installOf' | 'resetOf'>,

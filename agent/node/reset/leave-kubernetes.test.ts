@@ -17,12 +17,12 @@ describe('cordonNode', () => {
     return cordonNode(entry, (use) => use(client as KubeClient)).check({ uncertain: false, confirmed: false }, signal);
   };
 
-  it('has nothing to do for a machine that is no node', async () => {
+  it('does nothing for a machine that is not a node', async () => {
     expect(await check(node('cp-2', '10.0.0.12'))).toEqual({ kind: 'done' });
     expect(await check(node('cp-1', '10.0.0.11'))).toMatchObject({ kind: 'todo' });
   });
 
-  it('refuses for a machine that is a node under another name: nobody would be moved away from it', async () => {
+  it('refuses a machine registered under another node name, which would not be drained', async () => {
     await expect(check(node('talos-a1', '10.0.0.11'))).rejects.toMatchObject({
       code: 'installer/node-of-another-name',
       exitCode: 3,

@@ -12,16 +12,19 @@ interface NodeSpec {
 const otherNode = defineFault<{ name: string; node: string; address: string }>('installer/node-of-another-name', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, node, address }) => `${name} is the node ${node} in Kubernetes: that has its address ${address}`,
+  title: ({ name, node, address }) =>
+    `${name} is registered in Kubernetes as node ${node}, which has its address ${address}`,
   state: () => 'Nothing was changed.',
-  remedy: ({ node }) => `Call the machine ${node} in the rack file, and run the same command with that name.`,
+  remedy: ({ node }) => `Rename the machine to ${node} in the rack file, then run the same command with that name.`,
 });
 
-/** Kubernetes sends nobody new to the node. One that it does not know must not be there under another name either. */
+/**
+ * Step that cordons the node. If no Node has this name, verifies that the machine is not registered under another one.
+ */
 export function cordonNode({ name, address }: MachineSpec, kube: UseKube): Step {
   return {
     id: `cordon/${name}`,
-    title: `Kubernetes sends no pods to ${name}`,
+    title: `Cordon ${name}`,
     machine: name,
     after: [],
     timeout: minutes(2),
@@ -34,7 +37,7 @@ export function cordonNode({ name, address }: MachineSpec, kube: UseKube): Step 
           if (other !== undefined) throw otherNode({ name, node: other.metadata.name, address });
           return done;
         }
-        return (node['spec'] as NodeSpec | undefined)?.unschedulable === true ? done : todo('pods may be sent to it');
+        return (node['spec'] as NodeSpec | undefined)?.unschedulable === true ? done : todo('is schedulable');
       }),
     apply: (_found, signal) =>
       kube(async (client) => {
@@ -44,17 +47,17 @@ export function cordonNode({ name, address }: MachineSpec, kube: UseKube): Step 
   };
 }
 
-/** The node is no part of Kubernetes any more. */
+/** Step that deletes the Node object. */
 export function deleteNode(name: string, kube: UseKube, after: readonly string[]): Step {
   return {
     id: `delete-node/${name}`,
-    title: `Kubernetes forgets ${name}`,
+    title: `Delete Node ${name}`,
     machine: name,
     after,
     timeout: minutes(5),
     check: (_past, signal) =>
       kube(async (client) =>
-        (await client.get('v1', 'Node', name, undefined, signal)) === undefined ? done : todo('is still a node'),
+        (await client.get('v1', 'Node', name, undefined, signal)) === undefined ? done : todo('the Node still exists'),
       ),
     apply: (_found, signal) => kube((client) => client.delete('v1', 'Node', name, undefined, signal)),
   };

@@ -53,7 +53,7 @@ function step(first: object, approved: DiskId | undefined = approvedDisk) {
 }
 
 describe('resetMachine', () => {
-  it('remembers the boot, forgets the install before it wipes, and is done in maintenance mode on an empty disk', async () => {
+  it('records the boot ID, clears the install before wiping, and is done in maintenance mode with an empty disk', async () => {
     const { check, apply, did, becomes } = step(running);
     expect(await check(never)).toMatchObject({ kind: 'todo', memory: told.memory });
     await apply();
@@ -64,17 +64,17 @@ describe('resetMachine', () => {
     expect(await check(told)).toEqual({ kind: 'done' });
   });
 
-  it('tells the machine again when a crash came between the record and the call', async () => {
+  it('resends the reset after a crash between the journal record and the call', async () => {
     expect(await step(running).check(told)).toMatchObject({ kind: 'todo', untouched: true });
   });
 
-  it('does not tell a machine that came back from its disk again by itself', async () => {
+  it('does not automatically retry on a machine that booted from its disk again', async () => {
     await expect(step({ ...running, bootMark: 'b2' }).check(told)).rejects.toMatchObject({
       code: 'installer/reset-failed',
     });
   });
 
-  it('does not reset a machine that rebooted since it was looked at', async () => {
+  it('does not reset a machine that rebooted since it was inspected', async () => {
     const { check, apply, did, becomes } = step(running);
     await check(never);
     becomes({ ...running, bootMark: 'b2' });
@@ -84,10 +84,14 @@ describe('resetMachine', () => {
 
   it.each<[string, object, RegExp]>([
     ['Talos is still on a disk', { systemDisk: 'sda' }, /Talos still on sda/],
-    ['an install is still on the disk that was wiped', { leftovers: [leftover('sda', 'STATE')] }, /STATE .* on sda5/],
-    ['nobody has read that disk', { disks: [disk('sda', { isUnprobed: true })] }, /nobody has read .* \/dev\/sda/],
-    ['that disk is not there', { disks: [disk('sdb')] }, /does not show the disk serial serial-sda/],
-    ['nobody has read what is left', { leftovers: undefined }, /nobody has read/],
+    ['install partitions remain on the wiped disk', { leftovers: [leftover('sda', 'STATE')] }, /STATE .* on sda5/],
+    [
+      'the wiped disk is not probed yet',
+      { disks: [disk('sda', { isUnprobed: true })] },
+      /\/dev\/sda has not been probed/,
+    ],
+    ['the wiped disk is missing', { disks: [disk('sdb')] }, /does not list the wiped disk serial serial-sda/],
+    ['leftover partitions are not probed yet', { leftovers: undefined }, /have not been probed/],
   ])('waits while %s', async (_what, now, reason) => {
     expect(await step({ ...wiped, ...now }).check(told)).toMatchObject({
       kind: 'blocked',
@@ -95,7 +99,7 @@ describe('resetMachine', () => {
     });
   });
 
-  it('looks at no other disk than the one that was wiped, and at all while nobody remembers which that was', async () => {
+  it('checks only the wiped disk, or all disks if it was not recorded', async () => {
     const onOther = { ...wiped, leftovers: [leftover('sdb', 'EPHEMERAL')] };
     expect(await step(onOther).check(told)).toEqual({ kind: 'done' });
     expect(await step(onOther).check(never)).toMatchObject({ kind: 'blocked' });
@@ -103,7 +107,7 @@ describe('resetMachine', () => {
     expect(await step(users).check(never)).toEqual({ kind: 'done' });
   });
 
-  it('wipes no other disk than the one that was approved, also when it has become another at the last moment', async () => {
+  it('wipes only the approved disk, even if the system disk changes at the last moment', async () => {
     const changed = { code: 'installer/system-disk-changed' };
     const other = { ...running, systemDisk: 'sdb' };
     await expect(step(other).check(never)).rejects.toMatchObject(changed);
@@ -127,7 +131,7 @@ describe('resetMachine', () => {
     expect(did).toEqual([]);
   });
 
-  it('waits while it is not known whether DRBD uses a disk, unless its Talos has no DRBD', async () => {
+  it('waits while DRBD usage of a disk is unknown, unless Talos has no DRBD', async () => {
     const unread = { ...running, disks: [disk('sda'), disk('sdb', { isUnprobed: true })] };
     expect(await step(unread).check(never)).toMatchObject({ kind: 'blocked' });
     expect(await step({ ...unread, image: { extensions: [] } }).check(never)).toMatchObject({ kind: 'todo' });
@@ -171,7 +175,7 @@ describe('leaveEtcd', () => {
   const remembers: StepPast = { uncertain: true, confirmed: false, memory: { member: '3' } };
   const danger = { code: 'installer/quorum-in-danger', exitCode: 3 };
 
-  it('is done for who is no member, and lets a member leave by its id while there is a majority without it', async () => {
+  it('is done for a non-member, and removes a member by ID while quorum holds without it', async () => {
     expect(await leaving(members('up', 'up'), isNone).check(never, signal)).toEqual({ kind: 'done' });
     const { check, apply, left } = leaving(members('up', 'up', 'up'));
     expect(await check(never, signal)).toMatchObject({ kind: 'todo', memory: { member: '3' } });
@@ -179,30 +183,30 @@ describe('leaveEtcd', () => {
     expect(left).toEqual([3n]);
   });
 
-  it('knows the member by its own word, whatever its name in etcd is', async () => {
+  it('identifies the member by the ID that the machine reports, whatever its name', async () => {
     const cluster = named(members('up', 'up', 'up'), 3n, 'talos-a1');
     expect(await leaving(cluster).check(never, signal)).toMatchObject({ kind: 'todo' });
     const doubts = ['talos-a1 is no control plane of the rack file'];
     await expect(leaving({ ...cluster, doubts }).check(never, signal)).rejects.toMatchObject(danger);
   });
 
-  it('is not done by a name that is missing while the member that it was is listed', async () => {
+  it('is not done while the recorded member ID is listed, even if the name is not', async () => {
     const cluster = named(members('up', 'up', 'up'), 3n, 'talos-a1');
     expect(await leaving(cluster, isUnclear).check(remembers, signal)).toMatchObject({ kind: 'todo' });
     expect(await leaving(members('up', 'up'), isUnclear).check(remembers, signal)).toEqual({ kind: 'done' });
   });
 
-  it('takes a machine out once more that had left, was booted, and has joined again under a new id', async () => {
+  it('removes a machine again that left, rebooted and rejoined under a new ID', async () => {
     const [one, two, left] = members('up', 'up', 'dead').members;
     const joined = { ...members(), members: [one!, two!, { ...left!, id: 4n, isLearner: true, isTold: true }] };
     const running = leaving(joined, { kind: 'member', id: 4n });
     expect(await running.check(remembers, signal)).toMatchObject({ kind: 'todo', memory: { member: '4' } });
-    // It has no name in etcd yet, is known by its address, and does not answer.
+    // It has no name in etcd yet, is identified by its address, and is unreachable.
     const silent = { ...joined, members: joined.members.map((member) => ({ ...member, isTold: member.id !== 4n })) };
     expect(await leaving(silent, isUnclear).check(remembers, signal)).toMatchObject({ memory: { member: '4' } });
   });
 
-  it('asks a machine that the rack file calls a worker, too', async () => {
+  it('also queries a machine that the rack file lists as a worker', async () => {
     const silent = members();
     expect(await leaving(silent, isNone, 'worker').check(never, signal)).toEqual({ kind: 'done' });
     expect(await leaving(members('up', 'up', 'up'), isMember3, 'worker').check(never, signal)).toMatchObject({
@@ -213,32 +217,32 @@ describe('leaveEtcd', () => {
     );
   });
 
-  it('takes a dead member of its name out when its machine has none any more', async () => {
+  it("removes a dead member with the machine's name if the machine no longer runs etcd", async () => {
     const { check, apply, left } = leaving(members('up', 'up', 'dead'), isNone);
     expect(await check(never, signal)).toMatchObject({ kind: 'todo' });
     await apply();
     expect(left).toEqual([3n]);
   });
 
-  it('does not take silence for having left while another silent member may be it', async () => {
+  it('does not assume that an unreachable machine has left while an unreachable member may be it', async () => {
     const cluster = named(members('up', 'up', 'up', 'dead'), 4n, 'talos-x');
     const others = { ...cluster, members: cluster.members.filter(({ id }) => id !== 3n) };
     expect(await leaving(others, isUnclear).check(never, signal)).toMatchObject({ kind: 'blocked' });
     expect(await leaving(members('up', 'up'), isUnclear).check(never, signal)).toEqual({ kind: 'done' });
   });
 
-  it('refuses for a machine whose etcd is one of which the others know nothing', async () => {
+  it('refuses a machine whose etcd is unknown to the other members', async () => {
     await expect(leaving(members('up', 'up')).check(never, signal)).rejects.toMatchObject(danger);
   });
 
-  it('refuses when the majority would go', async () => {
+  it('refuses if quorum would be lost', async () => {
     const { check, apply, left } = leaving(members('up', 'dead', 'up'));
     await expect(check(never, signal)).rejects.toMatchObject(danger);
     await expect(apply()).rejects.toMatchObject(danger);
     expect(left).toEqual([]);
   });
 
-  it('takes silence for no answer, not for an empty member list', async () => {
+  it('does not treat unreachable members as an empty member list', async () => {
     await expect(leaving(members()).check(never, signal)).rejects.toMatchObject({ code: 'installer/etcd-silent' });
   });
 });

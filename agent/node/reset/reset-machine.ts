@@ -10,18 +10,18 @@ import { drbdDevices, unreadForDrbd } from '../../disruption/gates/drbd-devices.
 
 const resetFailed = defineFault<{ name: string; stage: string }>('installer/reset-failed', {
   kind: 'operator',
-  title: ({ name, stage }) => `${name} rebooted after it was told to reset, and still runs from its disk (${stage})`,
-  state: () => 'Its disk was not wiped. It has left etcd and Kubernetes already.',
-  remedy: ({ name }) => `Read its log (talosctl dmesg), then run the same command with --retry reset/${name}`,
+  title: ({ name, stage }) => `${name} rebooted after the reset request, but still runs from its disk (${stage})`,
+  state: () => 'Its disk was not wiped. It has already been removed from etcd and Kubernetes.',
+  remedy: ({ name }) => `Check its log (talosctl dmesg), then run the same command with --retry reset/${name}`,
 });
 
 const otherDisk = defineFault<{ name: string; approved: string; now: string }>('installer/system-disk-changed', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, approved, now }) =>
-    `The system disk of ${name}, which is to be wiped, was approved as ${approved}, and is now ${now}`,
+    `The system disk of ${name} has changed: ${approved} was approved for wiping, but it is now ${now}`,
   state: () => 'None of its disks was touched.',
-  remedy: () => 'Run the same command again: the disk is shown and asked for.',
+  remedy: () => 'Run the same command again to review and approve the disk.',
 });
 
 const drbdInUse = defineFault<{ name: string; devices: readonly string[] }>('installer/drbd-in-use', {
@@ -30,25 +30,25 @@ const drbdInUse = defineFault<{ name: string; devices: readonly string[] }>('ins
   title: ({ name, devices }) => `DRBD is in use on ${name}: ${devices.join(', ')}`,
   state: () => 'None of its disks was touched.',
   remedy: () =>
-    'Its replicas may be the last good ones, and without Kubernetes no LINSTOR can tell. Bring that back, then run the same command again.',
+    'Its replicas may be the last good ones, and LINSTOR cannot be queried without Kubernetes. Restore Kubernetes, then run the same command again.',
 });
 
 export interface ResetMachine {
   readonly entry: MachineSpec;
   readonly after: readonly string[];
-  /** The system disk that the operator was shown; absent for a machine that was in maintenance mode already. */
+  /** The system disk shown to the operator. Absent if the machine was already in maintenance mode. */
   readonly approved: DiskId | undefined;
-  /** A gate of the step asks LINSTOR. Otherwise no machine is reset on which DRBD is in use. */
+  /** Whether a gate of this step queries LINSTOR. If not, a machine with DRBD in use is never reset. */
   readonly isLinstorAsked?: boolean;
   readonly find: FindMachine;
-  /** Remembers that the machine is not installed any more, so that it may boot from the network. */
+  /** Records that the machine is no longer installed, so that it is allowed to network-boot. */
   readonly forget: () => Promise<void>;
   readonly reset: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * A machine is in maintenance mode again, without anything of the cluster on its system disk. Told once in one boot of it:
- * when it comes back from its disk all the same, somebody has to look.
+ * Step that wipes the system disk and returns the machine to maintenance mode. The reset is requested only within one
+ * boot: if the machine boots from its disk again, the operator has to investigate.
  */
 export function resetMachine({
   entry,
@@ -63,7 +63,7 @@ export function resetMachine({
   const ensureMayWipe = (observation: TalosObservation) => {
     const now = systemDiskId(observation);
     if (now === undefined || now !== approved) {
-      throw otherDisk({ name, approved: approved ?? 'none', now: now ?? 'one that nobody can name' });
+      throw otherDisk({ name, approved: approved ?? 'none', now: now ?? 'an unidentifiable disk' });
     }
     const devices = drbdDevices(observation);
     if (devices.length > 0 && !isLinstorAsked) throw drbdInUse({ name, devices });
@@ -80,7 +80,7 @@ export function resetMachine({
       const { mode, stage, bootMark } = observation;
       const told = decodeMachinePast(past);
       if (mode === 'maintenance') {
-        if (stage !== 'maintenance') return blocked(`is in maintenance mode, and still ${stage}`);
+        if (stage !== 'maintenance') return blocked(`is in maintenance mode, still in stage ${stage}`);
         const left = whatIsLeft(observation, told.disk);
         return left === undefined ? done : blocked(`is in maintenance mode, ${left}`);
       }
@@ -88,7 +88,7 @@ export function resetMachine({
       if (past.uncertain && told.bootMark !== bootMark) throw resetFailed({ name, stage });
       ensureMayWipe(observation);
       const unread = unreadForDrbd(observation);
-      if (unread !== undefined) return blocked(`whether DRBD uses ${unread} is not known`);
+      if (unread !== undefined) return blocked(`cannot yet tell whether DRBD uses ${unread}`);
       const memory = encodeTold({ bootMark, disk: approved, macs: [] });
       return todo('runs from its disk', { found: observation, memory, untouched: true });
     },
@@ -96,32 +96,34 @@ export function resetMachine({
       const observation = await find(entry, signal);
       if (observation.mode !== 'configured' || observation.bootMark !== bootMark) return;
       ensureMayWipe(observation);
-      // Before the disk is empty: from then on only the network can boot it.
+      // Record this before the wipe: with an empty disk, the machine can only boot from the network.
       await forget();
       await reset(observation, signal);
     },
   });
 }
 
-/** The disk that Talos runs from; `undefined` while it is not known, or cannot be told from the others. */
+/**
+ * Returns the ID of the disk that Talos runs from, or `undefined` if it is unknown or cannot be identified uniquely.
+ */
 export function systemDiskId({ disks, systemDisk }: TalosObservation): DiskId | undefined {
   const disk = disks.find((one) => one.name === systemDisk);
   return disk === undefined ? undefined : idOf(disk, disks);
 }
 
-/** What of an install is still there, in words. Where nobody remembers which disk was wiped, it may be on any of them. */
+/** Describes what remains of an install. If the wiped disk was not recorded, all disks are checked. */
 function whatIsLeft({ systemDisk, disks, leftovers }: TalosObservation, wiped?: string): string | undefined {
   if (systemDisk !== undefined) return `with Talos still on ${systemDisk}`;
   const concerned = disks.filter((disk) =>
     wiped === undefined ? !disk.readOnly && disk.transport !== undefined : idOf(disk, disks) === wiped,
   );
-  if (wiped !== undefined && concerned.length === 0) return `and does not show the disk ${wiped}, which was wiped`;
+  if (wiped !== undefined && concerned.length === 0) return `but does not list the wiped disk ${wiped}`;
   const unread = concerned.find(({ isUnprobed }) => isUnprobed);
-  if (unread !== undefined) return `and nobody has read yet what is on ${unread.path}`;
-  if (leftovers === undefined) return 'and nobody has read yet what is on its disks';
+  if (unread !== undefined) return `but ${unread.path} has not been probed yet`;
+  if (leftovers === undefined) return 'but its disks have not been probed yet';
   const left = leftovers.find(
     ({ disk, mayHold }) =>
       concerned.some(({ name }) => name === disk) && (wiped !== undefined || mayHold !== 'user data'),
   );
-  return left === undefined ? undefined : `with ${left.label} of an install still on ${left.partition}`;
+  return left === undefined ? undefined : `with ${left.label} from an earlier install still on ${left.partition}`;
 }

@@ -5,8 +5,8 @@ import { resetPlan } from './reset-plan.ts';
 import { resetSite } from './reset-site.ts';
 
 it.each([
-  ['after a backup while etcd answers', 0, [0]],
-  ['without one when etcd is gone', 3, []],
+  ['after a backup if etcd is reachable', 0, [0]],
+  ['without a backup if etcd is lost', 3, []],
 ])('a worker is wiped %s', async (_how, dead, wipesAtBackups) => {
   const rack = await MortalRack.start();
   for (const machine of rack.machines.all.slice(0, dead)) rack.machines.off(machine);

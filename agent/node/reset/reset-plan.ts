@@ -13,19 +13,19 @@ export interface ResetSite {
   readonly entry: MachineSpec;
   readonly machine: Omit<ResetMachine, 'entry' | 'after'>;
   readonly etcd: Omit<LeaveEtcd, 'entry' | 'after'>;
-  /** Absent when Kubernetes does not answer: then nobody can be moved away, and the plan does not say so. */
+  /** Absent when Kubernetes is unreachable. The node cannot be drained then, and the plan omits those steps. */
   readonly kube: UseKube | undefined;
-  /** False for a machine in maintenance mode: its pods have ended, and nobody is left there who would say so. */
+  /** False for a machine in maintenance mode: its pods are gone, but no kubelet is left to report that. */
   readonly isRunning: boolean;
   readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
-  /** Asked before the machine is emptied, before it leaves etcd, and before it is wiped. */
+  /** Evaluated before the cordon, before the etcd removal and before the wipe. */
   readonly copies: Gate;
   readonly backup: Omit<BackUpFirst, 'after'>;
 }
 
 /**
- * One machine back to maintenance mode: nobody is sent to it any more, its pods go elsewhere, etcd lets it go while there is a
- * majority without it and a backup of what it holds, and only then is its disk wiped. In Talos' own graceful reset a drain that fails is only logged.
+ * Plan that returns one machine to maintenance mode: cordon, drain, back up etcd, leave etcd if quorum holds without
+ * it, and only then wipe the disk. Talos' own graceful reset is not used because it only logs a failed drain.
  */
 export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning, backup }: ResetSite): Plan {
   const { name } = entry;
@@ -41,7 +41,7 @@ export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning
   const emptied = [...claimed, ...away].map(({ id }) => id).slice(-1);
   const saved = backUpUnlessGone(etcd, { ...backup, after: emptied });
   const before = [saved.id];
-  // Whatever its role in the rack file: the machine itself says whether it is a member.
+  // Runs for every role: the machine itself reports whether it is a member.
   const leave = { ...leaveEtcd({ ...etcd, entry, after: before }), gates };
   const reset = {
     ...resetMachine({ ...machine, entry, isLinstorAsked: gates.includes(copies), after: [...before, leave.id] }),
@@ -57,7 +57,10 @@ export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning
   ];
 }
 
-/** Who is no member takes nothing from etcd, and may be reset while it is gone for good. */
+/**
+ * The backup step, skipped for a non-member when etcd is unreachable. Such a reset takes nothing from etcd, and must be
+ * possible after etcd is lost.
+ */
 function backUpUnlessGone({ own, ask }: Pick<LeaveEtcd, 'own' | 'ask'>, backup: BackUpFirst): Step {
   const step = backUpFirst(backup);
   return {

@@ -10,7 +10,7 @@ import { backupSite } from '../../etcd/backup/backup-site.ts';
 import { copiesGate } from './copies-gate.ts';
 import type { ResetSite } from './reset-plan.ts';
 
-/** Joins the steps of a reset to the real machine and its cluster. `approved`: the disk that the operator was shown. */
+/** Builds the dependencies of a reset from the rack. `approved` is the disk shown to the operator. */
 export function resetSite(
   rack: OpenRack,
   entry: MachineSpec,
@@ -44,7 +44,8 @@ export function resetSite(
         if (mode === 'maintenance') return { kind: 'none' };
         return talos({ ...entry, address }, (client) => askOwnEtcd(client, signal));
       },
-      // It is asked itself as long as the others list it; what it says of the cluster after it has left does not count.
+      // Query the other control planes first, because a machine's view is stale once it has left. Include the machine
+      // only if they list no members.
       async ask(signal) {
         const answer = await etcdCluster(others, signal);
         return answer.members.length === 0 ? etcdCluster([...others, entry], signal) : answer;
@@ -56,7 +57,7 @@ export function resetSite(
           await client.etcdForfeitLeadership({ signal });
           await client.etcdLeave({ signal });
         }).catch((thrown: unknown) => {
-          // It was booted while Kubernetes was down, and does not know where the others are; they may know it from before.
+          // A machine that booted while Kubernetes was down cannot find the other members, but they may still know it.
           if (signal.aborted || !isOutOfReach(faultFrom(thrown))) throw thrown;
           return byOthers();
         });
@@ -69,7 +70,7 @@ export function resetSite(
       async reset({ address, disks, systemDisk }, signal) {
         const disk = disks.find((one) => one.name === systemDisk);
         if (disk !== undefined && approved !== undefined) await memory.keepDisk(name, disk, approved);
-        // Not graceful: what that does was done before, and Talos would wait for an etcd that has left already.
+        // Not graceful: the drain and etcd removal are already done, and Talos would wait for a member that has left.
         const wipe = { graceful: false, reboot: true, wipe: 'SYSTEM_DISK' as const };
         await talos({ ...entry, address }, (client) => client.reset(wipe, { signal }));
       },

@@ -22,7 +22,7 @@ import { resetPlan } from './reset-plan.ts';
 import { resetSite } from './reset-site.ts';
 
 export interface ResetOptions extends RackOptions, Partial<Pick<Allowances, 'offlineBecause'>> {
-  /** Its name in the rack file. */
+  /** The machine's name in the rack file. */
   readonly machine: string;
   readonly approval: Approval;
   readonly discoveryTimeout: Millis;
@@ -31,24 +31,29 @@ export interface ResetOptions extends RackOptions, Partial<Pick<Allowances, 'off
 const systemDiskUnknown = defineFault<{ name: string }>('installer/system-disk-unknown', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `Nobody can say by its serial or WWID which disk ${name} runs Talos from`,
+  title: ({ name }) => `Cannot identify the system disk of ${name} by serial number or WWID`,
   state: () => 'Nothing was changed.',
   remedy: () =>
-    'Run the same command again once the machine is up. If it stays: wipe it by other means, for no disk is wiped that cannot be named.',
+    'Run the same command again once the machine is up. If the error persists, wipe the disk by other means: Rackwright never wipes a disk that it cannot identify.',
 });
 
-/** One machine back to maintenance mode: out of Kubernetes, out of etcd, and its system disk wiped. Never throws. */
+/**
+ * Removes one machine from Kubernetes and etcd, wipes its system disk and returns it to maintenance mode. Never throws.
+ */
 export const runReset = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, reset);
 
 const reset = (options: ResetOptions): RackJob =>
   operate({ steps: async (rack) => resetSteps(rack, options), propose: (rack) => proposeReset(rack, options) });
 
-/** The steps that it may come to, as far as that is known before anybody has looked. */
+/** Returns the steps that may run, as far as they are known before inspecting the machine. */
 export const resetSteps = (rack: OpenRack, options: ResetOptions): Plan =>
   resetPlan(resetSite(rack, entryOf(options), { isKubeThere: true, isRunning: true, approved: undefined }));
 
-/** One machine out of the cluster and back to maintenance mode, with the disk that is wiped. `tighten`: for who asks more of its volumes. */
+/**
+ * Proposes resetting one machine, showing the disk to be wiped. `tighten` lets the caller make the volume gate
+ * stricter.
+ */
 export async function proposeReset(
   rack: OpenRack,
   options: ResetOptions,
@@ -66,7 +71,7 @@ export async function proposeReset(
   const earlier = judgeEarlierReset(memory, name, talos);
   const isResumed = earlier === 'going-on';
   const disks = diskToWipe(name, talos, isResumed);
-  // What was approved once is what is wiped, also when the machine has begun to forget it.
+  // When resuming, use the disk that was approved earlier: a partly reset machine may no longer report it.
   const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
   const isKubeThere = await isKubernetesThere(rack);
   const isRunning = talos?.mode !== 'maintenance';
@@ -79,10 +84,10 @@ export async function proposeReset(
     async ensureReady() {
       const id = resetStepId(name);
       const past = earlier === 'void' ? { uncertain: false, confirmed: false } : journal.pastOf(id);
-      // What stands in the way of the wipe is said before anything else is done for it.
+      // Report anything that blocks the wipe before running the steps that lead up to it.
       const wipe = plan.find((step) => step.id === id);
       await wipe?.check(past, stop).catch((thrown: unknown) => {
-        // A machine that is silent for a moment is waited for by the step itself.
+        // The step itself waits for a machine that is briefly unreachable.
         if (faultFrom(thrown).kind !== 'environment') throw thrown;
       });
       return undefined;
@@ -105,7 +110,10 @@ const observed = ({ watch, options }: OpenRack, entry: MachineSpec): TalosObserv
   return resolution.kind === 'found' ? resolution.machine.talos : undefined;
 };
 
-/** The system disk, which is what is lost; none of a machine in maintenance mode. Fault `installer/system-disk-unknown`. */
+/**
+ * Returns the system disk to be wiped, or none for a machine in maintenance mode. Fault
+ * `installer/system-disk-unknown`.
+ */
 function diskToWipe(name: string, talos: TalosObservation | undefined, isResumed: boolean): DisksToWrite {
   const disk = talos?.disks.find((one) => one.name === talos.systemDisk);
   const id = talos === undefined ? undefined : systemDiskId(talos);

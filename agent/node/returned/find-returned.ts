@@ -6,13 +6,13 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { noMemberGate } from '../../disruption/gates/no-member-gate.ts';
 import type { NodeFacts } from '../../status/cluster-facts.ts';
 
-/** A removed machine that runs from its old disk. */
+/** A removed machine that is running from its old disk. */
 export interface Returned extends RemovedMachine {
-  /** Where it answers; absent when only Kubernetes hears it. */
+  /** The address at which it responds. Absent if it is only seen through Kubernetes. */
   readonly address?: string | undefined;
 }
 
-/** Those that run, and that etcd does not count on. */
+/** Finds removed machines that are running and that etcd does not depend on. */
 export async function findReturned(rack: OpenRack, nodes: readonly NodeFacts[]): Promise<readonly Returned[]> {
   const { stop } = rack.options;
   const found = rack.memory.removedMachines().map(async (removed) => {
@@ -24,7 +24,10 @@ export async function findReturned(rack: OpenRack, nodes: readonly NodeFacts[]):
   return (await Promise.all(found)).flat();
 }
 
-/** A removal that was broken off leaves a machine its vote. Only those that were not given up are asked about that. */
+/**
+ * Gates that check that a removed machine is no longer an etcd member, since an interrupted removal leaves it its vote.
+ * Only control planes that were not removed are queried.
+ */
 export function unneededGates({ options, memory, cluster }: OpenRack, { name, isReplaced }: RemovedMachine): Gate[] {
   const kept = options.rackFile.spec.machines.filter(
     (one) => one.role === 'controlplane' && memory.installOf(one.name).isBegun,
@@ -32,7 +35,10 @@ export function unneededGates({ options, memory, cluster }: OpenRack, { name, is
   return isReplaced ? [] : [noMemberGate(name, (signal) => askEtcdCluster(kept, cluster.talos, signal))];
 }
 
-/** The address at which it answers with a config: that of its entry, or the one at which it was seen last. */
+/**
+ * Returns the address at which a removed machine responds in configured mode: its entry's, or the one where it was last
+ * seen.
+ */
 export async function whereRuns(
   rack: OpenRack,
   { name, macs }: RemovedMachine,
@@ -46,7 +52,10 @@ export async function whereRuns(
   return undefined;
 }
 
-/** Boards of one make may all have one UUID, which tells nothing then. */
+/**
+ * Whether the removed machine's kubelet reports to Kubernetes, by system UUID. Some boards share one UUID, so a match
+ * counts only if the replacement's differs.
+ */
 function isReporting(rack: OpenRack, { name, macs }: RemovedMachine, nodes: readonly NodeFacts[]): boolean {
   const reported = nodes.find((node) => node.name === name && node.problem === undefined)?.uuid;
   const isOf = (cards: readonly string[]) => {

@@ -9,14 +9,14 @@ import { whereRuns } from './find-returned.ts';
 const predecessorRuns = defineFault<{ name: string; address: string }>('agent/predecessor-runs', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, address }) => `The ${name} that was removed runs from its old disk at ${address}`,
-  state: () => 'No other machine was given its name and its address.',
-  remedy: () => 'Switch it off, or let rackwright recover do so; then run the same command again.',
+  title: ({ name, address }) => `The removed ${name} is running from its old disk at ${address}`,
+  state: () => 'Its name and address were not assigned to another machine.',
+  remedy: () => 'Power it off, or let rackwright recover do so. Then run the same command again.',
 });
 
 const predecessorGate = (rack: OpenRack, predecessors: readonly RemovedMachine[]): Gate => ({
   id: 'predecessor-silent',
-  title: 'No machine runs that had this name before',
+  title: 'No removed machine with this name is running',
   isFinal: true,
   async check(_found, signal) {
     for (const removed of predecessors) {
@@ -27,7 +27,10 @@ const predecessorGate = (rack: OpenRack, predecessors: readonly RemovedMachine[]
   },
 });
 
-/** The same plan, in which nobody is installed while a removed machine of his name runs. Fault `agent/predecessor-runs`. */
+/**
+ * Adds a gate to each install step that stops it while a removed machine with the same name is running. Fault
+ * `agent/predecessor-runs`.
+ */
 export function withPredecessorGates(rack: OpenRack, plan: Plan): Plan {
   const byStep = Map.groupBy(rack.memory.removedMachines(), ({ name }) => installStepId(name));
   return plan.map((step) => {

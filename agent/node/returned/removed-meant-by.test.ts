@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { removedMeantBy } from './removed-meant-by.ts';
 
-it('knows a removed machine by the UUID of its entry, and not its successor', async () => {
+it("matches a removed machine, but not its replacement, by the entry's UUID", async () => {
   const rack = await MortalRack.start();
   const meant: (string | undefined)[] = [];
   await rack.run(async (open, { mac = '', ...entry }) => {

@@ -3,7 +3,10 @@ import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { isStillMeant } from '../remove-dead/fence.ts';
 
-/** The removed machine that an entry still means, by its MAC address or its UUID: its switch would start the old disk. */
+/**
+ * Returns the removed machine that an entry still identifies by MAC address or UUID. Powering it on would boot the old
+ * disk.
+ */
 export function removedMeantBy(
   rack: Pick<OpenRack, 'memory' | 'watch'>,
   entry: MachineSpec,

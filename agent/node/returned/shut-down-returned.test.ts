@@ -20,14 +20,14 @@ async function afterReturn() {
   return { rack, old, toSuccessor };
 }
 
-describe('a removed machine that runs again', () => {
-  it('is shut down, and not its successor, to which the first connection leads', async () => {
+describe('a removed machine that is running again', () => {
+  it('is shut down, although the first connection reaches its replacement', async () => {
     const { rack, old, toSuccessor } = await afterReturn();
     vi.spyOn(rack.machines, 'client').mockReturnValueOnce(toSuccessor);
     expect([await rack.run(shutDown, 'cp-2'), old.isOn, rack.machine('cp-2').isOn]).toEqual(['done', false, true]);
   });
 
-  it('is not called off because its successor has won the address before it was told', async () => {
+  it('is not considered off just because its replacement took the address before the request', async () => {
     const { rack, toSuccessor } = await afterReturn();
     vi.spyOn(rack.machines, 'client').mockImplementationOnce(() => {
       rack.machines.all.reverse();
@@ -36,7 +36,7 @@ describe('a removed machine that runs again', () => {
     expect(await rack.run(shutDown, 'cp-2')).toContain('timeout');
   });
 
-  it('is known behind its successor by the board that its kubelet reports', async () => {
+  it('is detected behind its replacement by the system UUID that its kubelet reports', async () => {
     const { rack } = await afterReturn();
     const found: (readonly Returned[])[] = [];
     await rack.run(async (open, { name, address }) => {
@@ -49,7 +49,7 @@ describe('a removed machine that runs again', () => {
     expect(found).toMatchObject([[{ name: 'cp-2', address: undefined }], []]);
   });
 
-  it('is left running while it still has its vote', async () => {
+  it('is left running while it is still a voting member', async () => {
     const rack = await MortalRack.start();
     await rack.journal.append({ type: 'machine.removed', machine: 'cp-2', macs: [rack.machine('cp-2').mac] });
     expect([await rack.run(shutDown, 'cp-2'), rack.machine('cp-2').isOn]).toEqual(['done', true]);

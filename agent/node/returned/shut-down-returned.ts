@@ -6,10 +6,13 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { readMacs } from '../../../talos/index.ts';
 import { unneededGates, whereRuns } from './find-returned.ts';
 
-/** An address that two machines have goes to and fro. */
+/** How long it must stay unreachable. An address that two machines use flaps between them. */
 const silentSpan: Millis = minutes(1);
 
-/** A removed machine answers no more. It is never wiped by this: its address may lead to its successor at any moment. `like`: any entry, for its own may be gone. */
+/**
+ * Step that shuts down a removed machine. It is never wiped here, because its address may reach the replacement at any
+ * moment. `like` can be any entry, since the machine's own may be gone.
+ */
 export function shutDownReturned(rack: OpenRack, removed: RemovedMachine, like: MachineSpec): Step {
   const { clock } = rack.ports;
   const { name, macs } = removed;
@@ -17,7 +20,7 @@ export function shutDownReturned(rack: OpenRack, removed: RemovedMachine, like: 
   let isTold = false;
   return defineStep<string>({
     id: `shut-down-removed/${name}`,
-    title: `The removed ${name} (${macs.join(' ')}) shuts down`,
+    title: `Shut down the removed ${name} (${macs.join(' ')})`,
     after: [],
     timeout: minutes(10),
     gates: unneededGates(rack, removed),
@@ -25,16 +28,16 @@ export function shutDownReturned(rack: OpenRack, removed: RemovedMachine, like: 
       const address = await whereRuns(rack, removed, signal);
       if (address !== undefined) {
         silentSince = undefined;
-        return isTold ? blocked('shuts down') : todo(`runs at ${address}`, { found: address });
+        return isTold ? blocked('is shutting down') : todo(`is running at ${address}`, { found: address });
       }
-      if (!isTold) return blocked('was not told yet, and does not answer now: switch it off by hand');
+      if (!isTold) return blocked('became unreachable before the shutdown request: power it off manually');
       silentSince ??= clock.monotonic();
-      return clock.monotonic() - silentSince < silentSpan ? blocked('is listened to for a minute') : done;
+      return clock.monotonic() - silentSince < silentSpan ? blocked('is unreachable; watching for 1 minute') : done;
     },
     apply: (address, signal) =>
       rack.cluster.talos({ ...like, address }, async (client) => {
         if (!(await readMacs(client, { signal })).some((mac) => macs.includes(mac))) return;
-        // It would cordon and drain the node of its name, which is its successor.
+        // Talos would cordon and drain the Node with its name, which is now the replacement.
         await client.shutdown({ withoutDrain: true }, { signal });
         isTold = true;
       }),

@@ -13,13 +13,13 @@ import { connectTalos, pinTalos } from '../../../talos/index.ts';
 import { type OldDisk, oldDiskOf, wipeMachine } from './wipe-machine.ts';
 
 export interface WipeOptions extends RackOptions {
-  /** Its name in the rack file. */
+  /** The machine's name in the rack file. */
   readonly machine: string;
   readonly approval: Approval;
   readonly discoveryTimeout: Millis;
 }
 
-/** An old Talos off the disk of a machine in maintenance mode, which would install nothing with it. Never throws. */
+/** Wipes an old Talos install from a machine in maintenance mode, which otherwise skips the install. Never throws. */
 export const runWipe = (options: WipeOptions, ports: RackPorts): Promise<ExitCode> => runOnRack(options, ports, wipe);
 
 const wipe = (options: WipeOptions): RackJob =>
@@ -28,7 +28,7 @@ const wipe = (options: WipeOptions): RackJob =>
     propose: (rack) => proposeWipe(rack, options),
   });
 
-/** The old Talos of one machine, with the disk that is wiped; without steps when it has none. */
+/** Proposes wiping one machine's old Talos install, showing the disk. The plan is empty if there is none. */
 export async function proposeWipe(
   rack: OpenRack,
   options: WipeOptions,
@@ -47,14 +47,15 @@ export async function proposeWipe(
   const disks = new Map(old === undefined ? [] : [[name, old]]);
   const spec = { ...rackFile.spec, machines: [entry] };
   const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
-  // What our own install has left half done is nobody's data.
+  // An unfinished install by Rackwright holds no user data, so the name does not have to be typed.
   const losing = old === undefined || memory.unfinishedDisk(name) === old.id ? [] : [name];
   return {
     view,
     assumed: 'a dry run',
     plan: () => plan,
-    ask: async () => (old === undefined ? 'nobody: its disk is empty already' : askApproval(view, losing, approval)),
-    done: `${name} is in maintenance mode without an old Talos, and may be installed`,
+    ask: async () =>
+      old === undefined ? 'not needed: the disk is already empty' : askApproval(view, losing, approval),
+    done: `${name} is in maintenance mode with no old Talos install, and can be installed`,
   };
 }
 
@@ -66,10 +67,10 @@ function stepFor({ memory, watch }: OpenRack, { rackFile, machine }: WipeOptions
     find: machineFinder({ spec, ...watch }),
     async wipe({ address, fingerprint = '' }, { disk, id }, signal) {
       await memory.keepDisk(machine, disk, id);
-      // Before the disk is empty: from then on only the network can boot it.
+      // Record this before the wipe: with an empty disk, the machine can only boot from the network.
       await memory.forgetInstall(machine, `${machine} is wiped`);
       const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });
-      // META is in use by the Talos that runs, which holds every disk that has one.
+      // Skip the volume check: the running Talos holds any disk that has a META partition.
       const device = { name: disk.name, skipVolumeCheck: true };
       await client.wipeDevices([device], { signal }).finally(() => client.close());
     },

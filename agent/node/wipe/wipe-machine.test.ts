@@ -19,10 +19,10 @@ const check = (now: Partial<TalosObservation>, approved?: string) =>
   }).check({ uncertain: false, confirmed: false }, signal);
 
 describe('wipeMachine', () => {
-  it('wipes the disk that was shown, and no other', async () => {
+  it('wipes only the disk that was shown', async () => {
     expect(await check({ systemDisk: 'vda', holdsMeta: true }, 'serial VB0001')).toMatchObject({
       kind: 'todo',
-      reason: 'has an old Talos on /dev/vda',
+      reason: 'has an old Talos install on /dev/vda',
     });
     await expect(check({ systemDisk: 'sda', holdsMeta: true }, 'serial VB0001')).rejects.toMatchObject({
       code: 'installer/disk-changed',
@@ -30,7 +30,7 @@ describe('wipeMachine', () => {
     await expect(check({ systemDisk: 'sdd' })).rejects.toMatchObject({ code: 'installer/old-disk-nameless' });
   });
 
-  it('is done only when the machine has started anew: before that Talos would install nothing', async () => {
+  it('is done only after a reboot, before which Talos would skip the install', async () => {
     expect(await check({ holdsMeta: true }, 'serial VB0001')).toMatchObject({
       kind: 'blocked',
       reason: expect.stringContaining('switch cp-1 off and on') as string,
@@ -38,7 +38,7 @@ describe('wipeMachine', () => {
     expect(await check({}, 'serial VB0001')).toEqual({ kind: 'done' });
   });
 
-  it('touches nothing on a machine that runs from its disk', async () => {
+  it('does not touch a machine that runs from its disk', async () => {
     await expect(check({ mode: 'configured', systemDisk: 'vda' }, 'serial VB0001')).rejects.toMatchObject({
       code: 'installer/wipe-of-running',
     });

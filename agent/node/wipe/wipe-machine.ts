@@ -13,15 +13,16 @@ const runsFromDisk = defineFault<{ name: string; stage: string }>('installer/wip
   exitCode: 3,
   title: ({ name, stage }) => `${name} is not in maintenance mode: it runs from its disk (${stage})`,
   state: () => 'None of its disks was touched.',
-  remedy: ({ name }) => `rackwright reset ${name} RACKFILE takes it out of its cluster first, and wipes its disk then.`,
+  remedy: ({ name }) =>
+    `Use rackwright reset ${name} RACKFILE, which removes it from its cluster before wiping its disk.`,
 });
 
 const oldDiskNameless = defineFault<{ name: string; disk: string }>('installer/old-disk-nameless', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, disk }) => `${name} has an old Talos on ${disk}, which has no serial or WWID of its own`,
+  title: ({ name, disk }) => `${name} has an old Talos install on ${disk}, which has no unique serial number or WWID`,
   state: () => 'None of its disks was touched.',
-  remedy: () => 'Pull it out, or wipe it by other means: no disk is wiped here that cannot be named.',
+  remedy: () => 'Remove the disk or wipe it by other means: Rackwright never wipes a disk that it cannot identify.',
 });
 
 export interface OldDisk {
@@ -30,8 +31,8 @@ export interface OldDisk {
 }
 
 /**
- * The disk for whose sake a machine in maintenance mode would install nothing; `undefined` when there is none. Faults
- * `installer/wipe-of-running`, `installer/old-disk-nameless`.
+ * Returns the disk whose old Talos install would make a machine in maintenance mode skip the install, or `undefined` if
+ * there is none. Faults: `installer/wipe-of-running`, `installer/old-disk-nameless`.
  */
 export function oldDiskOf(name: string, { mode, stage, systemDisk, disks }: TalosObservation): OldDisk | undefined {
   if (mode !== 'maintenance') throw runsFromDisk({ name, stage });
@@ -44,17 +45,20 @@ export function oldDiskOf(name: string, { mode, stage, systemDisk, disks }: Talo
 
 export interface WipeMachine {
   readonly entry: MachineSpec;
-  /** The disk that the operator was shown; absent for a machine that only has to start anew. */
+  /** The disk shown to the operator. Absent if the machine only needs a reboot. */
   readonly approved: DiskId | undefined;
   readonly find: FindMachine;
   readonly wipe: (observation: TalosObservation, old: OldDisk, signal: AbortSignal) => Promise<void>;
 }
 
-/** A machine in maintenance mode has no old Talos any more, neither on a disk nor in the mind of the one that runs. */
+/**
+ * Step that wipes an old Talos install in maintenance mode. It is done once the install is gone from the disk and from
+ * the running Talos' cached state.
+ */
 export const wipeMachine = ({ entry, approved, find, wipe }: WipeMachine): Step =>
   defineStep<{ readonly observation: TalosObservation; readonly old: OldDisk }>({
     id: `wipe/${entry.name}`,
-    title: `Wipe the old Talos of ${entry.name}`,
+    title: `Wipe the old Talos install on ${entry.name}`,
     machine: entry.name,
     after: [],
     timeout: minutes(60),
@@ -63,10 +67,10 @@ export const wipeMachine = ({ entry, approved, find, wipe }: WipeMachine): Step 
       const observation = await find(entry, signal);
       const { stage, holdsMeta } = observation;
       const old = oldDiskOf(name, observation);
-      if (stage !== 'maintenance') return blocked(`is in maintenance mode, and still ${stage}`);
+      if (stage !== 'maintenance') return blocked(`is in maintenance mode, still in stage ${stage}`);
       if (old === undefined) return holdsMeta ? blocked(takesItselfForInstalled(name)) : done;
       if (old.id !== approved) throw diskChanged({ name, approved: approved ?? 'none', now: old.id });
-      return todo(`has an old Talos on ${old.disk.path}`, { found: { observation, old } });
+      return todo(`has an old Talos install on ${old.disk.path}`, { found: { observation, old } });
     },
     apply: ({ observation, old }, signal) => wipe(observation, old, signal),
   });
