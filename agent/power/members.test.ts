@@ -5,9 +5,9 @@ import { MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
 import { memberGates } from './members.ts';
 
 it.each([
-  ['while all others are well', ['cp-2'], 'pass'],
-  ['only when no other is away', ['cp-2', 'cp-3'], 'wait'],
-])('a control plane that does not answer may lose its power %s', async (_when, silent, expected) => {
+  ['while all others are healthy', ['cp-2'], 'pass'],
+  ['only if no other is down', ['cp-2', 'cp-3'], 'wait'],
+])('an unreachable control plane may be powered off %s', async (_when, silent, expected) => {
   const rack = await MortalRack.start({ controlPlanes: 5 });
   for (const name of silent) rack.machines.off(rack.machine(name));
   const answers: string[] = [];
@@ -23,7 +23,7 @@ it.each([
   [undefined, 'stop'],
   ['a scratch volume', 'pass'],
 ])(
-  'a machine with the only copy of a volume loses its power only for a word (%s)',
+  'a machine with the only replica of a volume is powered off only with --offline-volumes (%s)',
   async (offlineBecause, expected) => {
     const rack = await MortalRack.start();
     rack.kubernetes.objects.push(localVolume('orders', 'node-1'));

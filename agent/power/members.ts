@@ -10,14 +10,16 @@ import { drbdGate } from '../disruption/gates/drbd-gate.ts';
 import { etcdMajorityGate } from '../disruption/gates/etcd-majority-gate.ts';
 import { neighboursGate } from '../disruption/gates/workloads/neighbours-gate.ts';
 
-/** A machine that the cluster counts on. */
+/** A machine that belongs to the cluster. */
 export interface Member {
   readonly entry: MachineSpec;
-  /** Absent when it does not answer. */
+  /** Absent if it is unreachable. */
   readonly observation?: TalosObservation;
 }
 
-/** Those that were installed, or that run with the keys of the cluster. */
+/**
+ * Returns the machines that run with the cluster's secrets, and the unreachable ones that are recorded as installed.
+ */
 export async function membersAmong(
   { memory, watch, options }: OpenRack,
   entries: readonly MachineSpec[],
@@ -31,7 +33,7 @@ export async function membersAmong(
   return (await Promise.all(looked)).flat();
 }
 
-/** What has to hold before a member loses its power: what an upgrade asks before it boots one. */
+/** Returns the gates for powering off a member: the same checks as before an upgrade reboots it. */
 export function memberGates(
   { cluster, claim, watch, options, ports }: OpenRack,
   { entry, observation }: Member,
@@ -47,7 +49,7 @@ export function memberGates(
       ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
       : cluster.etcdCluster(controlPlanes, signal);
   const gates: Gate<{ observation: TalosObservation }>[] = [];
-  // Of one that is silent nobody can read the disks; that is what its name is typed for.
+  // The disks of an unreachable machine cannot be read. The operator has to type its name instead.
   if (isKubeThere && observation !== undefined)
     gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause: policy.offlineBecause }));
   if (role === 'controlplane') gates.push(etcdMajorityGate({ name, askEtcd, outageBecause: undefined }));

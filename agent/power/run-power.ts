@@ -21,13 +21,13 @@ import { type Member, memberGates, membersAmong } from './members.ts';
 export type PowerWish = 'on' | 'off' | 'cycle';
 
 export interface PowerOptions extends RackOptions, Pick<Allowances, 'offlineBecause'> {
-  /** Their names in the rack file. */
+  /** The machines' names in the rack file. */
   readonly machines: readonly string[];
   readonly wish: PowerWish;
   readonly approval: Approval;
 }
 
-/** Machines on, off, or off and on again. Never throws. */
+/** Powers machines on or off, or power-cycles them. Never throws. */
 export const runPower = (options: PowerOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, (complete) =>
     operate({ steps: async () => [], propose: (rack) => propose(rack, complete) }),
@@ -56,7 +56,7 @@ async function propose(
     { spec: { ...spec, machines: entries }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     planNow(),
   );
-  // Nobody answers for what runs on them, so nobody can say what its end would break.
+  // The workloads of these machines cannot be queried, so the effect of powering them off is unknown.
   const silent = members.filter(({ observation }) => observation === undefined || !isKubeThere);
   const removed = wish === 'off' ? [] : entries.flatMap((entry) => removedMeantBy(rack, entry) ?? []);
   return {
@@ -64,7 +64,7 @@ async function propose(
     async ask() {
       for (const one of removed) rack.options.emit({ type: 'plan.doubted', reason: `${one.name}: ${whyRemoved(one)}` });
       const names = silent.map(({ entry }) => entry.name);
-      if (names.length > 0) return askApproval(view, names, approval, 'cuts the power of');
+      if (names.length > 0) return askApproval(view, names, approval, 'cuts the power to');
       return wish === 'on' && removed.length === 0 ? 'nobody' : askApproval(view, [], approval);
     },
     assumed: undefined,
@@ -81,7 +81,7 @@ interface PowerPlan {
   readonly isKubeThere: boolean;
 }
 
-/** Members of the cluster go down one after another, each only while the others can do without it. */
+/** Builds the power plan. Cluster members go down one at a time, each only while the others can do without it. */
 function planPower(
   rack: OpenRack,
   { switched, members, wish, isKubeThere }: PowerPlan,
@@ -92,7 +92,7 @@ function planPower(
   const claimed = isKubeThere ? [rack.claim.step] : [];
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
-    // An empty disk has nothing to boot.
+    // A machine that is not installed has nothing to boot from its disk.
     const fromNetwork = !rack.memory.installOf(entry.name).isBegun;
     if (wish === 'on') return [switchOn({ entry, power, after: [], clock, fromNetwork })];
     const member = members.find((one) => one.entry === entry);
@@ -103,7 +103,7 @@ function planPower(
       ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere }, policy)),
     });
     const on = wish === 'cycle' ? [switchOn({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
-    // One that was silent may be out of service, and then gets no satellite before `recover`.
+    // A machine that was unreachable may be out of service, and then gets no LINSTOR satellite until `recover` runs.
     const comesBack = isKubeThere && member?.observation !== undefined;
     const whole = comesBack ? on.flatMap(({ id }) => volumesAfterReturn(entry.name, deps, [id])) : [];
     const own = [off, ...on, ...whole];

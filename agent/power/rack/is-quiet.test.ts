@@ -10,7 +10,7 @@ it.each([
   ['off', true, true],
   ['off', false, false],
   ['on', true, false],
-])('with the worker %s, and cordons %s, a rack is quiet: %s', async (state, unschedulable, expected) => {
+])('with the worker %s and cordons %s, the rack is quiesced: %s', async (state, unschedulable, expected) => {
   const nodes = ['cp-1', 'node-1'].map((name) => ({ metadata: { name }, spec: { unschedulable } }));
   const kube: UseKube = (use) => use({ list: async () => nodes } as never);
   const rack = { workers: [machine('node-1', state)], controlPlanes: [machine('cp-1', 'on')], kube };

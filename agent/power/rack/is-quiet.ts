@@ -2,8 +2,8 @@ import { isCordoned } from '../../../cluster/index.ts';
 import type { RackPlan } from './rack-plans.ts';
 
 /**
- * An earlier run has backed up, let the volumes go and switched off the workers, so that nobody is left who could tell of volumes. Workers
- * may be off for other reasons: only that run has also cordoned every node of the rack.
+ * Whether an earlier run has already backed up, released the volumes and powered off the workers, so that volume state
+ * can no longer be queried. Workers may be off for other reasons, but only such a run has also cordoned every node.
  */
 export async function isQuiet(
   { workers, controlPlanes, kube }: Omit<RackPlan, 'clock'>,

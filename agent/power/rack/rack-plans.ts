@@ -3,6 +3,7 @@ import { blocked, done, type Plan, type Step } from '../../../core/plan/step.ts'
 import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
@@ -19,7 +20,7 @@ export interface SwitchedMachine {
 
 export interface RackPlan {
   readonly workers: readonly SwitchedMachine[];
-  /** The leader of etcd is the last of them. */
+  /** Ordered with the etcd leader last. */
   readonly controlPlanes: readonly SwitchedMachine[];
   readonly kube: UseKube;
   readonly clock: Clock;
@@ -27,7 +28,7 @@ export interface RackPlan {
 
 const ids = (steps: Plan): readonly string[] => steps.map(({ id }) => id);
 
-/** What comes before the first machine goes. */
+/** Steps that quiesce the cluster before the first machine is powered off. */
 function quietPlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
   const whole = volumesWhole('volumes-whole', { kube, after: ids(first) });
   const cordons = names.map((name) => cordonForUpgrade(name, kube, [whole.id]));
@@ -35,7 +36,10 @@ function quietPlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
   return [...first, whole, ...cordons, released, volumesWhole('volumes-still-whole', { kube, after: [released.id] })];
 }
 
-/** Nothing writes any more, then the workers go, then the control planes one after another. `first` comes before all that; absent when Kubernetes does not answer. */
+/**
+ * Plan that stops all writes, powers off the workers, then the control planes one at a time. `first` runs before
+ * everything else. It is absent when Kubernetes is unreachable or the cluster is already quiesced.
+ */
 export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, first: Plan | undefined): Plan {
   const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
   const quiet = first === undefined ? [] : quietPlan(names, kube, first);
@@ -52,10 +56,13 @@ export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, f
   return [...quiet, ...workersOff, ...controlPlanesOff];
 }
 
-/** Control planes until Kubernetes answers, then all others, and pods only when the machines with their volumes are back. */
+/**
+ * Plan that powers on the control planes, waits for the Kubernetes API, powers on the workers, and uncordons only once
+ * the nodes that hold volumes are back.
+ */
 export function rackOnPlan({ workers, controlPlanes, kube, clock }: RackPlan, hasVolumes: boolean): Plan {
   const on = ({ entry, power }: SwitchedMachine, after: readonly string[]) => switchOn({ entry, power, clock, after });
-  // It waits beside the switches: one control plane that stays dead holds up nobody.
+  // Runs in parallel with the power-on steps, so that one dead control plane does not block the rest.
   const api = { ...checkApi({ kube, after: [] }), timeout: minutes(45) };
   const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
   const back = nodesBack(names, { kube, clock, after: [api.id] });
@@ -70,7 +77,7 @@ export function rackOnPlan({ workers, controlPlanes, kube, clock }: RackPlan, ha
   ];
 }
 
-/** Large servers start for ten minutes. Whoever is not there by then keeps the others from their work no longer. */
+/** Large servers take ten minutes to boot. After this long, missing nodes no longer block the others. */
 const longestWait: Millis = minutes(20);
 
 function nodesBack(
@@ -80,7 +87,7 @@ function nodesBack(
   let since: Millis | undefined;
   return {
     id: 'nodes-back',
-    title: `All ${names.length} nodes are Ready, or ${longestWait / minutes(1)} minutes have passed`,
+    title: `Wait up to ${longestWait / minutes(1)} minutes for ${plural(names.length, 'node')} to be Ready`,
     after,
     timeout: minutes(45),
     check: (_past, signal) =>

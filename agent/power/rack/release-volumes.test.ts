@@ -8,7 +8,7 @@ const pod = (name: string, more: object = {}, nodeName = 'node-1'): KubeObject =
   spec: { nodeName, volumes: name === 'web' ? [] : [{ persistentVolumeClaim: { claimName: name } }] },
 });
 
-it('ends every pod that writes to a volume, and waits until none is attached', async () => {
+it('deletes every pod that uses a volume, and waits until none is attached', async () => {
   const objects: Record<string, readonly KubeObject[]> = {
     Pod: [pod('db'), pod('web'), pod('waiting', {}, ''), pod('logs', { ownerReferences: [{ kind: 'DaemonSet' }] })],
     VolumeAttachment: [
@@ -28,10 +28,10 @@ it('ends every pod that writes to a volume, and waits until none is attached', a
   const step = releaseVolumes(['node-1', 'node-2'], { kube: (use) => use(client as KubeClient), after: [] });
   const { signal } = new AbortController();
   const check = () => step.check({ uncertain: false, confirmed: false }, signal);
-  expect(await check()).toMatchObject({ kind: 'todo', reason: 'default/db use volumes' });
+  expect(await check()).toMatchObject({ kind: 'todo', reason: 'pods using volumes: default/db' });
   await step.apply!(undefined, signal);
   expect(objects['Pod']?.map(({ metadata }) => metadata.name)).toEqual(['web', 'waiting', 'logs']);
-  expect(await check()).toEqual({ kind: 'blocked', reason: 'waits for pv-db to be detached' });
+  expect(await check()).toEqual({ kind: 'blocked', reason: 'waiting for pv-db to be detached' });
   objects['VolumeAttachment'] = [];
   expect(await check()).toEqual({ kind: 'done' });
 });

@@ -5,12 +5,13 @@ import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { volumesInUse } from '../../disruption/drain/drain-node.ts';
 import { mustLeave, type Pod, podName } from '../../disruption/drain/pod.ts';
 
-/** A database writes down what it has in memory first. */
+/** Allows time for databases to flush to disk. */
 const patience: Millis = minutes(30);
 
 /**
- * No pod writes to a volume any more, and none is attached, so that no copy is left behind the others when machines go off one after another. The pods are deleted and not
- * evicted: a disruption budget speaks of a cluster that goes on. Their successors find no node until somebody gives the nodes back.
+ * Step that stops all pods with volumes and waits for the volumes to detach, so that no replica falls behind as
+ * machines power off one by one. Pods are deleted, not evicted, because a PodDisruptionBudget assumes that the cluster
+ * keeps running. Their replacements stay Pending until the nodes are uncordoned.
  */
 export function releaseVolumes(
   names: readonly string[],
@@ -22,17 +23,19 @@ export function releaseVolumes(
     );
   return {
     id: 'release-volumes',
-    title: 'No pod uses a volume any more',
+    title: 'Delete pods that use volumes',
     after,
     timeout: patience,
     check: (_past, signal) =>
       kube(async (client) => {
         const pods = await using(client, signal);
         const staying = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
-        if (staying.length > 0) return todo(`${staying.map(podName).join(', ')} use volumes`);
-        if (pods.length > 0) return blocked(`waits for ${pods.map(podName).join(', ')} to end`);
+        if (staying.length > 0) return todo(`pods using volumes: ${staying.map(podName).join(', ')}`);
+        if (pods.length > 0) return blocked(`waiting for ${pods.map(podName).join(', ')} to terminate`);
         const attached = await Promise.all(names.map((name) => volumesInUse(client, name, signal)));
-        return attached.flat().length === 0 ? done : blocked(`waits for ${attached.flat().join(', ')} to be detached`);
+        return attached.flat().length === 0
+          ? done
+          : blocked(`waiting for ${attached.flat().join(', ')} to be detached`);
       }),
     apply: (_found, signal) =>
       kube(async (client) => {

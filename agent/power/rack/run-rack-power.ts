@@ -20,11 +20,11 @@ export interface RackPowerOptions extends RackOptions {
   readonly approval: Approval;
 }
 
-/** A whole rack off, or on again, in the order in which nothing is lost. Never throws. */
+/** Powers a whole rack off or on, in an order that loses no data. Never throws. */
 export const runRackPower = (options: RackPowerOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, (complete) =>
     operate({
-      // An operator may go on against its gate.
+      // Listed so that the operator can override its gate.
       steps: async ({ cluster }) => [volumesWhole('volumes-whole', { kube: cluster.kube, after: [] })],
       propose: (rack) => propose(rack, complete),
     }),
@@ -33,7 +33,7 @@ export const runRackPower = (options: RackPowerOptions, ports: RackPorts): Promi
 async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Promise<Proposal<unknown>> {
   const { options, cluster, ports, claim, watch } = rack;
   const { spec } = options.rackFile;
-  // What was removed must not come back, and is no part of the rack.
+  // Removed machines are no longer part of the rack and must not be powered on.
   const machines = spec.machines.filter((entry) => removedMeantBy(rack, entry) === undefined);
   const switched: SwitchedMachine[] = [];
   for (const entry of machines) switched.push({ entry, power: ensureSwitched(entry, await rack.power(entry)) });
@@ -60,19 +60,19 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
     view,
     async ask() {
       if (wish === 'on') return 'nobody';
-      // Nobody can say then what still writes, and no backup is taken.
+      // Without Kubernetes, active writers are unknown and no backup is taken, so the rack name has to be typed.
       return isKubeThere
         ? askApproval(view, [], approval)
-        : askApproval(view, [spec.name], approval, 'cuts the power, while Kubernetes does not answer, of');
+        : askApproval(view, [spec.name], approval, 'powers off, while Kubernetes is unreachable,');
     },
     assumed: undefined,
     plan: planNow,
-    done: wish === 'off' ? `${spec.name} is off` : `${spec.name} is on, and its nodes may be given pods`,
+    done: wish === 'off' ? `${spec.name} is powered off` : `${spec.name} is powered on, and its nodes are schedulable`,
     ...(wish === 'off' ? { next: 'rackwright rack on' } : {}),
   };
 }
 
-/** Who leads etcd goes last, so that it has to choose another leader as seldom as can be. */
+/** Finds the etcd leader, which is powered off last to avoid extra elections. */
 async function leaderAmong(
   { cluster, options }: OpenRack,
   machines: readonly MachineSpec[],

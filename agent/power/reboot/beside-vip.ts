@@ -3,7 +3,10 @@ import type { ClusterAccess, UseKube } from '../../../rack/access/cluster-access
 import { clusterClaim } from '../../../rack/access/cluster-lock.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
-/** Works on a rack whose Kubernetes is asked at another control plane than `going`: the shared address may be what is broken. */
+/**
+ * Runs `work` with Kubernetes requests sent directly to a control plane other than `going`, because the VIP may be what
+ * is broken.
+ */
 export async function besideVip<T>(rack: OpenRack, going: string, work: (rack: OpenRack) => Promise<T>): Promise<T> {
   const { cluster, options, ports, run } = rack;
   const others = options.rackFile.spec.machines.filter(({ name, role }) => role === 'controlplane' && name !== going);
@@ -19,7 +22,7 @@ export async function besideVip<T>(rack: OpenRack, going: string, work: (rack: O
   }
 }
 
-/** The control planes whose API server is ready at their own address. */
+/** Returns the control planes whose API server is ready at their own address. */
 export async function findServing(
   { kubeAt }: Pick<ClusterAccess, 'kubeAt'>,
   controlPlanes: readonly MachineSpec[],

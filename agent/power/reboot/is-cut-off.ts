@@ -1,7 +1,7 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 
-/** Its etcd answers, and knows no leader. */
+/** Whether the machine's etcd responds but has no leader. */
 export const isCutOff = (
   { talos }: Pick<ClusterAccess, 'talos'>,
   entry: MachineSpec,

@@ -17,15 +17,15 @@ export interface RebootMachine {
   readonly find: FindMachine;
   readonly talos: ClusterAccess['talos'];
   readonly gates: readonly Gate<GoingDown>[];
-  /** The partition with the data of etcd is wiped on the way. */
+  /** Whether to wipe the partition with the etcd data during the reboot. */
   readonly isEmptying: boolean;
 }
 
-/** A control plane runs in another boot than the one in which it was told. */
+/** Step that reboots a control plane. It is done once the boot ID differs from the one recorded with the request. */
 export const rebootMachine = ({ entry, find, talos, gates, isEmptying }: RebootMachine): Step =>
   defineStep<GoingDown>({
     id: rebootStepId(entry.name),
-    title: `${entry.name} boots anew${isEmptying ? ', without its data of etcd' : ''}`,
+    title: `Reboot ${entry.name}${isEmptying ? ' and wipe its etcd data' : ''}`,
     machine: entry.name,
     after: [],
     timeout: minutes(30),
@@ -38,7 +38,7 @@ export const rebootMachine = ({ entry, find, talos, gates, isEmptying }: RebootM
       if (uncertain && memory?.['bootMark'] !== bootMark) return done;
       if (stage !== 'running' && stage !== 'booting') return blocked(stage);
       const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
-      return todo('has not booted since', {
+      return todo('has not rebooted yet', {
         found: { observation, entries, isWritten: false },
         memory: { bootMark },
         untouched: true,

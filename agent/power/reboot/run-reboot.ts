@@ -33,13 +33,16 @@ export interface RebootWish extends Pick<Allowances, 'offlineBecause'> {
 
 const backStepId = (name: string) => `rebooted/${name}`;
 
-/** A machine was told to boot, and was not given back to the cluster yet: that it is silent is no death. */
+/**
+ * Whether a reboot was requested and the node is not uncordoned yet. Being unreachable does not mean that such a
+ * machine is dead.
+ */
 export function isRebooting(journal: Pick<Journal, 'pastOf'>, name: string): boolean {
   const { uncertain, confirmed } = journal.pastOf(rebootStepId(name));
   return (uncertain || confirmed) && !journal.pastOf(backStepId(name)).confirmed;
 }
 
-/** One control plane through a boot, with all the care of an upgrade. */
+/** Plan that reboots one control plane with the same safeguards as an upgrade. */
 export function rebootPlan(
   rack: OpenRack,
   entry: MachineSpec,
@@ -81,7 +84,10 @@ export function rebootPlan(
   ]);
 }
 
-/** Shows that plan, asks, and does it or what is left of it. Data of an etcd that has removed the machine are wiped, for its typed name. */
+/**
+ * Proposes the reboot plan and runs it, or resumes it. If etcd has removed the member, its stale data is wiped, for
+ * which the operator has to type the machine's name.
+ */
 export const runReboot = (
   open: OpenRack,
   name: string,
@@ -91,18 +97,18 @@ export const runReboot = (
     const { journal, options } = rack;
     const entry = ensureMachine(options.rackFile.spec, name);
     const isEmptying = await hasVoidData(rack, entry);
-    // A boot that has not helped is not the one that is needed.
+    // A completed earlier reboot did not help, so it does not count.
     const isAnew = isEmptying || !isRebooting(journal, name);
     const plan = rebootPlan(rack, entry, { isEmptying }, { offlineBecause });
     const losing = isEmptying
-      ? { names: [name], does: 'wipes the data of etcd, and with EPHEMERAL what pods keep there, on' }
+      ? { names: [name], does: 'wipes the etcd data (and, if that is on EPHEMERAL, local pod data) on' }
       : undefined;
     return runProposal(rack, {
       ...(await proposeSteps(rack, plan, {
         machines: [entry],
         approval,
         losing,
-        done: `${name} has booted, and votes in etcd`,
+        done: `${name} has rebooted and is a voting etcd member`,
       })),
       async plan(by) {
         if (isAnew && !options.readOnly)
@@ -112,7 +118,10 @@ export const runReboot = (
     });
   });
 
-/** With them its etcd never starts again. Data first: who joins meanwhile is a member before it has any. */
+/**
+ * Whether the machine has etcd data but is no longer a member; its etcd can never start with that data. The data is
+ * checked first, because a joining machine becomes a member before it has any.
+ */
 async function hasVoidData(rack: OpenRack, entry: MachineSpec): Promise<boolean> {
   const {
     cluster,
