@@ -9,18 +9,18 @@ const removed = { name: 'cp-3', macs: [], at: '', isReplaced: false };
 
 it.each<[string, Partial<RecoveryFacts>]>([
   [
-    'cp-9, which is no control plane',
+    'cp-9, which is not a control plane',
     { machines: machines({ etcd: { ...voice(1), members: [...members, stranger] } }) },
   ],
   ['it is upgrading', { machines: machines({}, { talos: { ...running, stage: 'upgrading' }, etcd: silent }) }],
-  ['cp-3 was called dead', { memory: { ...memory, removed: [removed] } }],
-])('says of an etcd that fits no case: %s', (words, change) => {
+  ['cp-3 was declared dead', { memory: { ...memory, removed: [removed] } }],
+])('reports an etcd problem that matches no case: %s', (words, change) => {
   const facts = { ...well, ...change };
   expect(findCases(facts)).toEqual([]);
   expect(() => ensureEtcdWhole(facts)).toThrow(words);
 });
 
-it('has nothing against the successor of a removed machine', () => {
+it('accepts the replacement of a removed machine', () => {
   const facts = { ...well, memory: { ...memory, removed: [{ ...removed, isReplaced: true }] } };
   expect(() => ensureEtcdWhole(facts)).not.toThrow();
 });

@@ -3,28 +3,31 @@ import { etcdMembership } from '../status/etcd-membership.ts';
 import { byHand } from './cases/by-hand.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 
-/** Nobody is told that all is well while etcd has a member that fits no case and should not be there. Fault `agent/recovered-by-hand`. */
+/**
+ * Prevents "nothing to recover" while etcd has an unexpected or non-voting member that matches no recovery case. Fault
+ * `agent/recovered-by-hand`.
+ */
 export function ensureEtcdWhole(facts: RecoveryFacts): void {
   const removed = told(facts.memory)?.removed.filter(({ isReplaced }) => !isReplaced) ?? [];
   const { members } = etcdMembership(facts);
   for (const { name, machine, voice } of members) {
     if (machine === undefined)
       throw byHand({
-        says: `etcd counts on ${name}, which is no control plane of the rack file`,
+        says: `etcd has the member ${name}, which is not a control plane in the rack file`,
         remedy:
-          'Put its entry back as it was, and run the same command again. It may leave the file once it is out of the cluster.',
+          'Restore its rack file entry and run the same command again. Delete the entry only after removing the machine from the cluster.',
       });
     if (voice?.hasLeader !== true)
       throw byHand({
-        says: `${name} takes no part in etcd: it is ${told(machine.talos)?.stage ?? 'silent'}`,
-        remedy: 'Run the same command again in some minutes.',
+        says: `${name} is not participating in etcd: it is ${told(machine.talos)?.stage ?? 'unreachable'}`,
+        remedy: 'Run the same command again in a few minutes.',
       });
   }
-  // Only now, with all others voting, may one be switched off.
+  // Checked last: suggest powering off a member only when all others vote.
   const back = members.find(({ name }) => removed.some((one) => one.name === name));
   if (back !== undefined)
     throw byHand({
-      says: `${back.name} was called dead, came back before etcd had let it go, and votes`,
-      remedy: `Run rackwright power off ${back.name}, or pull its plug, and the same command again: its removal goes on.`,
+      says: `${back.name} was declared dead, but came back before it was removed from etcd and is voting`,
+      remedy: `Run rackwright power off ${back.name}, or unplug it. Then run the same command again to resume its removal.`,
     });
 }

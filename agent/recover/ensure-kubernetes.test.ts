@@ -14,8 +14,8 @@ const ask = (...ready: string[]) =>
     new AbortController().signal,
   );
 
-it('a shared address that is lost is told from API servers that are down, and neither is "nothing to recover"', async () => {
+it('distinguishes a lost VIP from API servers that are down, and fails for both', async () => {
   await expect(ask('shared')).resolves.toBeUndefined();
-  await expect(ask('cp-2')).rejects.toThrow('answers on cp-2, and not at its shared address');
-  await expect(ask()).rejects.toThrow('No API server');
+  await expect(ask('cp-2')).rejects.toThrow('responds on cp-2, but not at the VIP');
+  await expect(ask()).rejects.toThrow('No Kubernetes API server');
 });

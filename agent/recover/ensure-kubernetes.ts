@@ -5,8 +5,8 @@ import { findServing } from '../power/reboot/beside-vip.ts';
 import { byHand } from './cases/by-hand.ts';
 
 /**
- * Nobody is told that all is well while Kubernetes is away. Each control plane is asked at its own address then, which tells a lost shared
- * address from API servers that are down. Fault `agent/recovered-by-hand`.
+ * Prevents "nothing to recover" while the Kubernetes API is down. Each control plane is then queried at its own
+ * address, to distinguish a lost VIP from API servers that are down. Fault `agent/recovered-by-hand`.
  */
 export async function ensureKubernetes(
   { kube, kubeAt }: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
@@ -18,20 +18,20 @@ export async function ensureKubernetes(
   const why = shared === false ? 'it is not ready' : shared.message;
   if (shared !== false && ['kube/forbidden', 'kube/kubeconfig', 'installer/no-kubeconfig'].includes(shared.code))
     throw byHand({
-      says: `The kubeconfig does not open Kubernetes: ${why}`,
-      remedy: 'rackwright kubeconfig makes a new one, without asking a machine.',
+      says: `Cannot access Kubernetes with the kubeconfig: ${why}`,
+      remedy: 'Run rackwright kubeconfig to issue a new one; it does not contact any machine.',
     });
   const serving = (await findServing({ kubeAt }, controlPlanes, signal)).map(({ name }) => name);
   throw byHand(
     serving.length > 0
       ? {
-          says: `Kubernetes answers on ${serving.join(', ')}, and not at its shared address: ${why}`,
+          says: `The Kubernetes API responds on ${serving.join(', ')}, but not at the VIP: ${why}`,
           remedy:
-            'After a crash the address takes a minute to move. If it stays so, arping tells who has it, and talosctl get addresses which control plane thinks it has.',
+            'After a crash the VIP takes a minute to fail over. If the problem persists, arping shows which host has it, and talosctl get addresses shows which control plane claims it.',
         }
       : {
-          says: `No API server of Kubernetes is ready: ${why}`,
-          remedy: 'talosctl containers -k and talosctl logs -k on a control plane tell why.',
+          says: `No Kubernetes API server is ready: ${why}`,
+          remedy: 'Run talosctl containers -k and talosctl logs -k on a control plane to find the cause.',
         },
   );
 }

@@ -9,41 +9,41 @@ import type { BadAccess } from './looking/look-at-access.ts';
 import type { SwitchState } from './looking/look-at-switches.ts';
 import type { VipFacts } from './looking/look-at-vip.ts';
 
-/** What machines and Kubernetes say, and what is remembered. */
+/** The state reported by the machines and Kubernetes, plus what the journal records. */
 export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernetes' | 'memory'> {
   readonly restore?: ReturnType<EtcdRestore['stage']>;
-  /** Machines that were told to boot, and not given back yet. */
+  /** Machines whose reboot was requested and that are not back in service yet. */
   readonly rebooting?: readonly string[];
-  /** Machines whose install was begun, and not seen to end. */
+  /** Machines whose install started but was not confirmed. */
   readonly installing?: readonly string[];
   readonly badAccess?: readonly BadAccess[];
   readonly returned?: readonly Returned[];
-  /** By machine that is out of service: the volumes that have too few copies without it. */
+  /** Per out-of-service machine: the volumes that have too few replicas without it. */
   readonly shortages?: ReadonlyMap<string, readonly string[]>;
-  /** By control plane that does not vote, as far as its switch answers. */
+  /** Power state per non-voting control plane, where its power control is reachable. */
   readonly switches?: ReadonlyMap<string, SwitchState>;
   readonly vip?: VipFacts;
-  /** By control plane: for how long its etcd has waited for its disk of late. */
+  /** Per control plane: the durations of etcd's recent slow disk syncs. */
   readonly slowSyncs?: ReadonlyMap<string, readonly string[]>;
 }
 
-/** That it is this case. */
+/** A detected occurrence of a recovery case. */
 export interface RecoveryFinding {
-  /** In the rack file; absent when it is not one machine. */
+  /** The machine's name in the rack file. Absent if the case is not about a single machine. */
   readonly machine?: string;
-  /** What is the matter, and what it means for the cluster. */
+  /** The problem and its effect on the cluster. */
   readonly says: string;
-  /** What was seen of it, each in a sentence. */
+  /** The supporting observations, one per line. */
   readonly evidence: readonly string[];
 }
 
-/** One row of the table: what it is known by, and what is done about it. */
+/** One recovery case: how it is detected and how it is repaired. */
 export interface RecoveryCase {
   readonly kind: string;
-  /** It makes living machines look dead: `--case` does not go past it to a restore. */
+  /** The case makes live machines look dead, so `--case` cannot skip it to start a restore. */
   readonly isMisleading?: boolean;
   readonly find: (facts: RecoveryFacts) => RecoveryFinding | undefined;
-  /** Shows its plan, asks, and does it. */
+  /** Shows the plan, asks for approval and runs it. */
   readonly recover: (
     rack: OpenRack,
     finding: RecoveryFinding,

@@ -36,11 +36,11 @@ const timeless = {
 };
 
 const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string[]])[] = [
-  ['all is well', {}, []],
-  ['a control plane is silent', { machines: machines({}, off) }, ['control-plane-dead cp-2']],
-  ['two of three are silent', { machines: machines({ etcd: leaderless(1) }, off, off) }, ['quorum-lost']],
+  ['the cluster is healthy', {}, []],
+  ['a control plane is unreachable', { machines: machines({}, off) }, ['control-plane-dead cp-2']],
+  ['two of three are unreachable', { machines: machines({ etcd: leaderless(1) }, off, off) }, ['quorum-lost']],
   [
-    'two of three are silent, and one of them is only switched off',
+    'two of three are unreachable, and one of them is only powered off',
     {
       machines: machines({ etcd: leaderless(1) }, off, off),
       switches: new Map([
@@ -51,12 +51,12 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     ['control-planes-off', 'quorum-lost'],
   ],
   [
-    'one is switched off, and etcd does without it',
+    'one is powered off, and etcd has quorum without it',
     { machines: machines({}, off), switches: new Map([['cp-2', 'off']]) },
     ['control-plane-dead cp-2'],
   ],
   [
-    'one that we have switched on is still silent',
+    'one that was just powered on is still unreachable',
     { machines: machines({}, off), switches: new Map([['cp-2', 'starting']]) },
     ['control-planes-off', 'control-plane-dead cp-2'],
   ],
@@ -66,19 +66,19 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     ['etcd-full'],
   ],
   [
-    'one member is corrupt, as all say',
+    'all members report one as corrupt',
     {
       machines: machines(...[1, 2, 3].map((id) => ({ etcd: { ...voice(id), errors: ['memberID:2 alarm:CORRUPT '] } }))),
     },
     ['etcd-corrupt cp-2'],
   ],
   [
-    'two refuse our keys, which comes before a restore',
+    'two reject the client certificate, which takes priority over a restore',
     { machines: machines({ etcd: leaderless(1) }, refusing, refusing) },
     ['keys-refused cp-2', 'quorum-lost'],
   ],
   [
-    'two wait for the time, which comes before a restore',
+    'two wait for time sync, which takes priority over a restore',
     { machines: machines({ etcd: leaderless(1) }, timeless, timeless) },
     ['clock-wrong cp-2', 'quorum-lost'],
   ],
@@ -87,10 +87,14 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     { machines: machines({}, { talos: { ...running, stage: 'maintenance' }, etcd: silent }) },
     ['config-lost cp-2'],
   ],
-  ['nobody answers', { machines: machines().map((one) => ({ ...one, ...off })) }, ['rack-silent', 'quorum-lost']],
+  [
+    'no machine is reachable',
+    { machines: machines().map((one) => ({ ...one, ...off })) },
+    ['rack-silent', 'quorum-lost'],
+  ],
   ['a control plane has left etcd', { machines: machines(...without3, { etcd: silent }) }, ['etcd-left cp-3']],
   [
-    'all choose a leader',
+    'a leader election is in progress',
     { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) },
     ['etcd-cut-off cp-1'],
   ],
@@ -101,51 +105,51 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     },
     ['etcd-corrupt cp-2'],
   ],
-  ['one is cut off', { machines: machines({}, { etcd: leaderless(2) }) }, ['etcd-cut-off cp-2']],
-  ['the etcd of one does not start', { machines: machines({}, { etcd: silent }) }, ['etcd-member-stuck cp-2']],
+  ['one member is partitioned', { machines: machines({}, { etcd: leaderless(2) }) }, ['etcd-cut-off cp-2']],
+  ['etcd does not start on one member', { machines: machines({}, { etcd: silent }) }, ['etcd-member-stuck cp-2']],
   [
     'a learner never started',
     { machines: machines({ etcd: { ...voice(1), members: [...members, { id: 4n, hostname: '', isLearner: true }] } }) },
     ['etcd-member-stuck'],
   ],
   [
-    'etcd cannot tell who is corrupt',
+    'etcd cannot tell which member is corrupt',
     { machines: machines({ etcd: { ...voice(1), errors: ['alarm:CORRUPT '] } }) },
     ['etcd-corrupt'],
   ],
   [
-    'two are called corrupt',
+    'two members are reported corrupt',
     { machines: machines({ etcd: { ...voice(1), errors: [2, 3].map((id) => `memberID:${id} alarm:CORRUPT `) } }) },
     ['etcd-corrupt'],
   ],
   [
-    'a restore has told a machine to begin, whose data are new',
+    'a restore has bootstrapped a machine, whose data is new',
     { machines: machines({ etcd: silent }, off, off), restore: 'told' },
     ['restore-unfinished'],
   ],
   [
-    'one that we have told to boot is silent',
+    'a rebooting machine is unreachable',
     { machines: machines({}, off), rebooting: ['cp-2'] },
     ['reboot-unfinished cp-2', 'control-plane-dead cp-2'],
   ],
   [
-    'one that was given up runs again',
+    'a removed machine is running again',
     {
       machines: machines(...without3, { etcd: silent }),
       memory: { ...memory, installed: new Set(), removed: [removed] },
     },
     ['control-plane-missing cp-3'],
   ],
-  ['an install was broken off', { installing: ['node-1'] }, ['half-installed node-1']],
+  ['an install was interrupted', { installing: ['node-1'] }, ['half-installed node-1']],
   ['a disk was slow twice', { slowSyncs: new Map([['cp-1', ['2s', '3s']]]) }, []],
   [
-    'a control plane was taken out',
+    'a control plane was removed',
     { machines: machines(...without3, off), memory: { ...memory, removed: [removed] } },
     ['control-plane-missing cp-3'],
   ],
-  ['a worker is silent, and Kubernetes misses it', dead({}), ['worker-dead node-1']],
-  ['a worker is silent to us alone', { machines: silentWorker }, []],
-  ['a worker is out of service, and away', dead({ isOutOfService: true }), []],
+  ['a worker is unreachable and NotReady', dead({}), ['worker-dead node-1']],
+  ['a worker is unreachable only from this computer', { machines: silentWorker }, []],
+  ['a worker is out of service and down', dead({ isOutOfService: true }), []],
   [
     'a worker that was out of service is back',
     { kubernetes: { nodes: nodes.map((node) => ({ ...node, isOutOfService: node.name === 'node-1' })), flux } },
@@ -159,33 +163,33 @@ describe('findCases', () => {
     expect(found.map(({ row, finding }) => [row.kind, finding.machine].join(' ').trim())).toEqual(expected);
   });
 
-  it('gives the case that is asked for, but no restore before a control plane that only waits for the time', () => {
+  it("returns the requested case, but puts a control plane's time sync before a restore", () => {
     const kinds = (change: Partial<RecoveryFacts>, kind: string) =>
       findCases({ ...well, ...change }, kind).map(({ row }) => row.kind);
     expect(kinds({ ...dead({}), restore: 'lives' }, 'worker-dead')).toEqual(['worker-dead']);
     expect(kinds({ machines: machines({ etcd: leaderless(1) }, timeless, off) }, 'quorum-lost')[0]).toBe('clock-wrong');
-    expect(() => kinds({}, 'dead')).toThrow('no such case');
+    expect(() => kinds({}, 'dead')).toThrow('unknown recovery case');
   });
 
-  it('takes no member out for what a removed machine answers in its place', () => {
+  it('removes no member based on responses from a removed machine at its address', () => {
     const facts = { ...well, machines: machines({}, {}, { etcd: silent }), returned: [removed] };
     expect(findCases(facts, 'etcd-member-stuck')[0]?.row.kind).toBe('removed-returned');
   });
 
-  it('has each of its cases in the table of its page, in their order, with a runbook', async () => {
+  it('documents every case in order, each with a runbook', async () => {
     const rows = (await readFile('docs/recovery.md', 'utf8')).matchAll(/^\| `([a-z-]+)` .*\(runbooks\//gm);
     expect([...rows].map(([, kind]) => kind)).toEqual(recoveryKinds);
   });
 
-  it('says by what it is seen, and what may still happen', () => {
+  it('reports the evidence and the remaining fault tolerance', () => {
     const [first] = findCases({ ...well, machines: machines({}, off) });
     expect(first?.finding).toEqual({
       machine: 'cp-2',
-      says: 'cp-2 is dead, and etcd has its majority: nothing is lost, and no other control plane may fail until it is replaced',
+      says: 'cp-2 is dead, but etcd has quorum: no data is lost, and etcd tolerates no further failure until it is replaced',
       evidence: [
-        '10.0.0.2: nobody answers',
-        'etcd: 2 of 3 members vote, 2 are needed',
-        'Kubernetes: cp-2 is Ready, as it was a minute ago',
+        '10.0.0.2: no response',
+        'etcd: 2/3 members voting, quorum 2',
+        'Kubernetes: cp-2 is Ready (this can lag by a minute)',
       ],
     });
   });

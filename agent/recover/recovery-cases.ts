@@ -19,11 +19,11 @@ import { vipDoubled, vipLost } from './cases/shared-address.ts';
 import { machineBack, workerAway, workerDead } from './cases/worker-dead.ts';
 import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-case.ts';
 
-/** Every case that is known, the worst first: only what comes first is mended by one run. */
+/** All recovery cases, most severe first. One run repairs only the first that matches. */
 const recoveryCases: readonly RecoveryCase[] = [
   rackSilent,
   removedReturned,
-  // Who is alive and only kept from working is brought back before anything is given up.
+  // Bring back machines that are alive but blocked before trying anything destructive.
   keysRefused('controlplane'),
   accessEnded,
   clockWrong('controlplane'),
@@ -56,12 +56,12 @@ export const recoveryKinds: readonly string[] = [...new Set(recoveryCases.map(({
 const noSuchCase = defineFault<{ kind: string }>('agent/no-such-case', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ kind }) => `--case ${kind}: there is no such case`,
+  title: ({ kind }) => `--case ${kind}: unknown recovery case`,
   state: () => 'Nothing was changed.',
-  remedy: () => `Allowed are ${recoveryKinds.join(', ')}.`,
+  remedy: () => `Use one of: ${recoveryKinds.join(', ')}.`,
 });
 
-/** The cases that the facts show, in the order in which they are to be mended; of one `kind` when it is given. Fault `agent/no-such-case`. */
+/** Returns the matching cases in repair order, limited to `kind` if it is given. Fault `agent/no-such-case`. */
 export function findCases(
   facts: RecoveryFacts,
   kind?: string,

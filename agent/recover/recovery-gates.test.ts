@@ -26,8 +26,8 @@ async function gatesOf(planOf: (rack: OpenRack, entry: MachineSpec) => Plan) {
   return gates;
 }
 
-describe('what cannot be taken back', () => {
-  it('stands, in a restore, behind the fence, a whole backup and an etcd without a leader', async () => {
+describe('an irreversible step', () => {
+  it('in a restore is gated by the fence, a verified backup and a leaderless etcd', async () => {
     const gates = await gatesOf((rack, entry) => {
       const dead = [{ entry: { ...entry, name: 'cp-2' }, fence: fenceBy('cp-2', offSwitch, rack.ports.clock) }];
       return restorePlan(restoreSite(rack, { living: [entry], dead, backup: '', identities: [] }));
@@ -40,12 +40,12 @@ describe('what cannot be taken back', () => {
     });
   });
 
-  it('stands, in a boot that wipes data of etcd, behind volumes, majority and membership', async () => {
+  it('in a reboot that wipes etcd data is gated by volumes, quorum and membership', async () => {
     const gates = await gatesOf((rack, entry) => rebootPlan(rack, entry, { isEmptying: true }));
     expect(gates['reboot/cp-1']).toEqual(expect.arrayContaining(['drbd', 'etcd-majority', 'no-member']));
   });
 
-  it('needs the typed name when the switch in the rack file is that of the successor', async () => {
+  it("needs the typed name if the rack file's power control belongs to the replacement", async () => {
     const rack = await MortalRack.start();
     rack.machines.off(rack.machine('cp-2'));
     rack.putSpareInto('cp-2');
@@ -56,10 +56,10 @@ describe('what cannot be taken back', () => {
   });
 });
 
-describe('a member of etcd stays', () => {
+describe('an etcd member is kept', () => {
   it.each([
-    ['that looked stuck and votes again', [], 'agent/member-votes-again'],
-    ['that is stuck while another one is away', ['cp-2', 'cp-3'], 'installer/quorum-in-danger'],
+    ['if it looked stuck but votes again', [], 'agent/member-votes-again'],
+    ['if it is stuck while another member is down', ['cp-2', 'cp-3'], 'installer/quorum-in-danger'],
   ])('%s', async (_which, away, fault) => {
     const rack = await MortalRack.start({ controlPlanes: 5 });
     for (const name of away) rack.machines.off(rack.machine(name));
@@ -71,7 +71,7 @@ describe('a member of etcd stays', () => {
     expect([outcome, rack.machines.etcd.members.size]).toEqual([fault, 5]);
   });
 
-  it('whose machine seemed to have lost its config, and runs from its disk again', async () => {
+  it('if its machine seemed to have lost its config but runs from its disk again', async () => {
     const rack = await MortalRack.start();
     const finding = { machine: 'cp-2', says: '', evidence: [] };
     const mend: MortalCommand = (open, _entry, wish) =>

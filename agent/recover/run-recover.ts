@@ -17,15 +17,18 @@ import { findCases } from './recovery-cases.ts';
 import { restoreSteps } from './restore/propose-restore.ts';
 
 export interface RecoverOptions extends NodeAddOptions, RebootWish {
-  /** Only this case is mended; the worst when left out. */
+  /** Repair only this case. Defaults to the most severe one. */
   readonly kind?: string | undefined;
 }
 
-/** Looks what is broken, says which case it is and by what, and mends the worst of it after its plan was approved. Never throws. */
+/**
+ * Diagnoses the cluster, reports the matching cases with their evidence, and repairs the most severe one after its plan
+ * is approved. Never throws.
+ */
 export const runRecover = (options: RecoverOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack({ ...options, ...sortOverrides(options.overrides) }, ports, recover);
 
-/** `--override` names checks of an install, and gates. */
+/** Splits `--override` values into preflight check overrides and gate overrides. */
 function sortOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrides' | 'gateOverrides'> {
   const gateOverrides = new Map<string, string>();
   const overrides: string[] = [];
@@ -41,7 +44,7 @@ function recover(options: RecoverOptions): RackJob {
   return {
     isFixed: isForLife,
     steps: async (rack) => [
-      // No gate of an install can be overridden.
+      // The gates of an install cannot be overridden.
       ...nodeAddSteps(rack).map((step) => ({ ...step, gates: [] })),
       ...restoreSteps(rack),
       ...controlPlanesOf(options).flatMap((entry) => [
@@ -53,7 +56,7 @@ function recover(options: RecoverOptions): RackJob {
       const outcome = await mendWorst(rack, options, await lookAtRack(rack));
       if (outcome.kind !== 'failed' || !outcome.faults.some(({ code }) => code === 'installer/not-silent'))
         return outcome;
-      // While a dead machine is listened to, it may be found at another address, without its config.
+      // While a machine is checked for unreachability, it may turn up at another address without its config.
       const facts = await lookAtRack(rack);
       return findCases(facts, options.kind)[0]?.row.kind === 'config-lost' ? mendWorst(rack, options, facts) : outcome;
     },
@@ -71,13 +74,13 @@ async function mendWorst(rack: OpenRack, options: RecoverOptions, facts: Recover
       ensureEtcdWhole(facts);
       await ensureKubernetes(rack.cluster, controlPlanesOf(options), stop);
     }
-    const what = kind === undefined ? 'nothing is to be recovered' : `nothing shows the case ${kind}`;
+    const what = kind === undefined ? 'nothing to recover' : `case ${kind} was not detected`;
     return { kind: 'done', what, next: 'rackwright status' };
   }
   const { row, finding } = first;
   emit({ type: 'trouble.found', kind: row.kind, ...finding });
   for (const other of others)
-    emit({ type: 'plan.doubted', reason: `Also seen (--case ${other.row.kind}): ${other.finding.says}.` });
+    emit({ type: 'plan.doubted', reason: `Also detected (--case ${other.row.kind}): ${other.finding.says}.` });
   const outcome = await row.recover(rack, finding, options, facts);
   if (outcome.kind !== 'done' || outcome.next !== undefined || others.length === 0) return outcome;
   return { ...outcome, what: `${outcome.what}; there may be more to recover`, next: resumeCommand };

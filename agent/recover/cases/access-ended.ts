@@ -9,24 +9,27 @@ import { lookAtAccess } from '../looking/look-at-access.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { byHand } from './by-hand.ts';
 
-/** The files that open the cluster are lost or have ended: they are made anew of the sealed keys, without asking a machine. */
+/**
+ * The kubeconfig is missing, or it or the talosconfig has expired. They are reissued from the encrypted secrets without
+ * contacting any machine.
+ */
 export const accessEnded: RecoveryCase = {
   kind: 'access-ended',
   find: ({ badAccess = [] }) =>
     badAccess.length === 0
       ? undefined
-      : { says: 'A file beside the rack file opens the cluster no more', evidence: badAccess.map(({ why }) => why) },
+      : { says: 'The kubeconfig or talosconfig is missing or has expired', evidence: badAccess.map(({ why }) => why) },
   async recover(rack, { says }, { approval }, { badAccess = [] }) {
     if ((await rack.ports.host.isClockSynchronized()) === false)
       throw byHand({
-        says: `${says}, and the clock of this computer is not synchronised`,
-        remedy: `Compare it with another one, then: ${badAccess.map(({ file }) => `rackwright ${file} --despite-clock`).join('; ')}`,
+        says: `${says}, and this computer's clock is not synchronized`,
+        remedy: `Check the clock against another one, then run: ${badAccess.map(({ file }) => `rackwright ${file} --despite-clock`).join('; ')}`,
       });
     const plan = badAccess.map(({ file }) => renewAccess(rack, file));
     const proposal = await proposeSteps(rack, plan, {
       machines: [],
       approval,
-      done: 'the keys beside the rack file are good for a year',
+      done: 'issued new client certificates, valid for one year',
     });
     return runProposal(rack, { ...proposal, next: 'rackwright recover' });
   },
@@ -37,7 +40,7 @@ function renewAccess(rack: OpenRack, file: keyof AccessFiles): Step {
   const request = { spec: options.rackFile.spec, secrets, path: accessFiles[file], hours: 365 * 24 };
   return {
     id: `renew-${file}`,
-    title: `The ${file} has new keys`,
+    title: `Reissue the ${file}`,
     after: [],
     timeout: minutes(1),
     async check() {

@@ -2,12 +2,12 @@ import type { MachineFacts } from '../../status/cluster-facts.ts';
 import type { RecoveryCase, RecoveryFacts } from '../recovery-case.ts';
 
 interface Ailment extends Omit<RecoveryCase, 'find'> {
-  /** By what it is seen on this machine; `undefined` when it is not. */
+  /** Returns the evidence for the symptom on this machine, or `undefined` if there is none. */
   readonly seenBy: (machine: MachineFacts, facts: RecoveryFacts) => string | undefined;
   readonly says: string;
 }
 
-/** A case that each machine has by itself; the first one is mended. */
+/** Builds a recovery case that applies per machine. The first affected machine is repaired. */
 export const ailment = ({ seenBy, says, ...row }: Ailment): RecoveryCase => ({
   ...row,
   find(facts) {

@@ -6,23 +6,23 @@ export const byHand = defineFault<{ says: string; remedy: string }>('agent/recov
   kind: 'operator',
   exitCode: 3,
   title: ({ says }) => says,
-  state: () => 'Nothing was changed: no plan of ours mends this.',
+  state: () => 'Nothing was changed: this cannot be repaired automatically.',
   remedy: ({ remedy }) => remedy,
 });
 
-/** For a case that a person mends: what he is to do. */
+/** Builds the `recover` function of a case that needs manual repair. It throws a fault with the instructions. */
 export const tell = (remedyOf: (finding: RecoveryFinding) => string): RecoveryCase['recover'] => {
   return async (_rack, finding) => {
     throw byHand({ says: finding.says, remedy: remedyOf(finding) });
   };
 };
 
-/** Nobody answers: what is wrong is not with the cluster. */
+/** No machine is reachable, so the cause is outside the cluster. */
 export const rackSilent: RecoveryCase = {
   kind: 'rack-silent',
   find({ machines }) {
     if (!isRackSilent(machines)) return undefined;
-    const says = `None of the ${machines.length} machines answers: they have no power, or this computer has no way to their network`;
+    const says = `All ${machines.length} machines are unreachable: they are powered off, or this computer cannot reach their network`;
     const evidence = machines.map(
       ({ name, address, talos }) => `${name}: ${address}: ${isSilent(talos) ? talos.silence : ''}`,
     );
@@ -30,6 +30,6 @@ export const rackSilent: RecoveryCase = {
   },
   recover: tell(
     () =>
-      'Look at power (rackwright rack on) and switches, and at the address of this computer in that network. Then run the same command again. If all machines are gone for good: rackwright recover --case quorum-lost.',
+      "Check the power (rackwright rack on), the network switches and this computer's address in that network. Then run the same command again. If all machines are permanently lost: rackwright recover --case quorum-lost.",
   ),
 };

@@ -18,7 +18,10 @@ import { byHand } from './by-hand.ts';
 const lackOfTime = (stage: MachineStage | undefined) =>
   stage?.unmetConditions.find((condition) => /^time\b/.test(condition));
 
-/** A machine waits for the time. It gets the time servers of the rack file, and nothing else of it: that needs neither etcd nor Kubernetes. */
+/**
+ * A machine is waiting for time sync. Only the rack file's NTP servers are applied to it, which needs neither etcd nor
+ * Kubernetes.
+ */
 export const clockWrong = (role: MachineFacts['role']): RecoveryCase =>
   ailment({
     kind: 'clock-wrong',
@@ -27,10 +30,10 @@ export const clockWrong = (role: MachineFacts['role']): RecoveryCase =>
       own === role && told(etcd) === undefined && told(talos)?.stage !== 'maintenance'
         ? lackOfTime(told(talos))
         : undefined,
-    says: 'does not know the time, and starts neither etcd nor its kubelet without it',
+    says: 'has not synchronized its clock, and will not start etcd or the kubelet until it has',
     async recover(rack, { machine = '' }, { approval }) {
       const entry = ensureMachine(rack.options.rackFile.spec, machine);
-      const wish = { machines: [entry], approval, done: `${machine} knows the time` };
+      const wish = { machines: [entry], approval, done: `${machine} has synchronized its clock` };
       return runProposal(rack, await proposeSteps(rack, [setClock(rack, entry)], wish));
     },
   });
@@ -41,7 +44,7 @@ function setClock(rack: OpenRack, entry: MachineSpec): Step {
   const { name } = entry;
   return defineStep<{ readonly running: string; readonly config: string }>({
     id: `set-clock/${name}`,
-    title: `${name} sets its clock by the time servers of the rack file`,
+    title: `Synchronize the clock of ${name} with the rack file's NTP servers`,
     machine: name,
     after: [],
     timeout: minutes(10),
@@ -49,21 +52,21 @@ function setClock(rack: OpenRack, entry: MachineSpec): Step {
       rack.cluster.talos(entry, async (client) => {
         if (lackOfTime(await readStage(client, { signal })) === undefined) return done;
         const running = await readConfig(client, { signal });
-        if (running === undefined) return blocked('does not show its config yet');
+        if (running === undefined) return blocked('machine config is not available yet');
         const asked = timeServers.length === 0 ? [undefined] : timeServers;
         await askAny<string | undefined, unknown>(asked, (server) => client.time(server, { signal })).catch(
           (thrown: unknown) => {
             throw byHand({
-              says: `${name} reaches no time server: ${faultFrom(thrown).message}`,
+              says: `${name} cannot reach any NTP server: ${faultFrom(thrown).message}`,
               remedy:
-                'Let it reach them on UDP port 123; or put one that it reaches into network.timeServers of the rack file, and run the same command again.',
+                'Allow it to reach them on UDP port 123, or add a reachable server to network.timeServers in the rack file. Then run the same command again.',
             });
           },
         );
         const config = timeServers.length === 0 ? undefined : withTimeServers(running, timeServers);
         return config === undefined
-          ? blocked('reaches its time server, and has not set its clock yet')
-          : todo('asks other time servers', { found: { running, config } });
+          ? blocked('reaches its NTP server, but has not synchronized yet')
+          : todo('uses different NTP servers', { found: { running, config } });
       }),
     async apply({ running, config }, signal) {
       await configKeeper(spec, rack)(name, { config, running, isPart: true });

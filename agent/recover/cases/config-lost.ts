@@ -22,7 +22,7 @@ import { type MachineFacts, told } from '../../status/cluster-facts.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { ailment } from './ailment.ts';
 
-/** An installed machine is in maintenance mode. The cluster forgets what it was, and then it is installed as a new one is. */
+/** An installed machine is in maintenance mode. It is removed from the cluster and then installed like a new one. */
 export const configLost = (role: MachineFacts['role']): RecoveryCase =>
   ailment({
     kind: 'config-lost',
@@ -33,10 +33,10 @@ export const configLost = (role: MachineFacts['role']): RecoveryCase =>
       !installing.includes(name)
         ? 'maintenance mode'
         : undefined,
-    says: 'was installed, and waits without a config',
+    says: 'was installed, but has lost its machine config',
     async recover(rack, { machine = '' }, wish) {
       const entry = ensureMachine(rack.options.rackFile.spec, machine);
-      // A successor that waits at its address does not prove that the old one is off.
+      // A replacement waiting at the address does not prove that the old machine is off.
       if (isOtherMachine(slotOf(rack, entry)))
         return replaceMachine(rack, entry, machinesOnly(wish, rack.options.rackFile.spec.name));
       const { etcd, backup, claim } = resetSite(rack, entry, {
@@ -56,21 +56,21 @@ export const configLost = (role: MachineFacts['role']): RecoveryCase =>
       ]);
       const outcome = await runProposal(
         rack,
-        await proposeSteps(rack, plan, { ...wish, machines: [entry], done: `${machine} is out of the cluster` }),
+        await proposeSteps(rack, plan, { ...wish, machines: [entry], done: `${machine} was removed from the cluster` }),
       );
       return outcome.kind === 'done' ? install(rack, entry, wish) : outcome;
     },
   });
 
-/** An install was broken off, or never begun. */
+/** An install was interrupted or never started. */
 export const halfInstalled: RecoveryCase = ailment({
   kind: 'half-installed',
   seenBy({ name, talos }, { memory, installing = [] }) {
-    if (installing.includes(name)) return 'its install was begun, and nobody has seen how it ended';
+    if (installing.includes(name)) return 'its install started but was never confirmed';
     const isWaiting = told(talos)?.stage === 'maintenance' && told(memory)?.installed.has(name) === false;
-    return isWaiting ? 'it waits in maintenance mode' : undefined;
+    return isWaiting ? 'it is in maintenance mode' : undefined;
   },
-  says: 'is in the rack file, and not installed',
+  says: 'is in the rack file, but not installed',
   recover: (rack, { machine = '' }, wish) => install(rack, ensureMachine(rack.options.rackFile.spec, machine), wish),
 });
 
@@ -89,7 +89,7 @@ async function install(rack: OpenRack, entry: MachineSpec, given: AddWish): Prom
 
 const blankGate = ({ options, watch }: OpenRack, entry: MachineSpec): Gate => ({
   id: 'still-blank',
-  title: 'The machine is still without a config',
+  title: 'The machine is still in maintenance mode',
   isFinal: true,
   async check(_found, signal) {
     const { mode } = await machineFinder({ ...options.rackFile, ...watch })(entry, signal);

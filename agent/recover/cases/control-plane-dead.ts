@@ -1,3 +1,4 @@
+import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { machinesOnly } from '../../node/add/machines-only.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
@@ -5,7 +6,7 @@ import { isSilent, told } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 
-/** A control plane answers nobody, and the others have a majority of etcd: it is replaced. */
+/** A control plane is unreachable while etcd still has quorum. It is replaced. */
 export const controlPlaneDead: RecoveryCase = {
   kind: 'control-plane-dead',
   find(facts) {
@@ -19,12 +20,14 @@ export const controlPlaneDead: RecoveryCase = {
     const node = told(facts.kubernetes)?.nodes.find((one) => one.name === name);
     return {
       machine: name,
-      says: `${name} is dead, and etcd has its majority: nothing is lost, and ${spareOf(voting - majority)}`,
+      says: `${name} is dead, but etcd has quorum: no data is lost, and ${spareOf(voting - majority)}`,
       evidence: [
         `${address}: ${isSilent(talos) ? talos.silence : ''}`,
-        `etcd: ${voting} of ${voters} members vote, ${majority} are needed`,
-        ...(node === undefined ? [] : [`Kubernetes: ${node.problem ?? `${name} is Ready, as it was a minute ago`}`]),
-        ...(facts.switches?.get(name) === 'off' ? [`its switch says off: try rackwright power on ${name} first`] : []),
+        `etcd: ${voting}/${voters} members voting, quorum ${majority}`,
+        ...(node === undefined ? [] : [`Kubernetes: ${node.problem ?? `${name} is Ready (this can lag by a minute)`}`]),
+        ...(facts.switches?.get(name) === 'off'
+          ? [`its power control reports off: try rackwright power on ${name} first`]
+          : []),
       ],
     };
   },
@@ -37,4 +40,6 @@ export const controlPlaneDead: RecoveryCase = {
 };
 
 const spareOf = (count: number) =>
-  count > 0 ? `${count} more may fail` : 'no other control plane may fail until it is replaced';
+  count > 0
+    ? `etcd tolerates ${plural(count, 'more failure')}`
+    : 'etcd tolerates no further failure until it is replaced';

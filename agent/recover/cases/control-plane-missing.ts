@@ -1,3 +1,4 @@
+import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { machinesOnly } from '../../node/add/machines-only.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
@@ -5,7 +6,7 @@ import { told } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 
-/** A dead control plane was taken out, and nobody has its place yet. */
+/** A dead control plane was removed and has not been replaced yet. */
 export const controlPlaneMissing: RecoveryCase = {
   kind: 'control-plane-missing',
   find(facts) {
@@ -22,8 +23,8 @@ export const controlPlaneMissing: RecoveryCase = {
     const { name } = missing;
     return {
       machine: name,
-      says: `${name} was taken out of the cluster, and no other machine has its place yet`,
-      evidence: [`removed on ${was.at} (${was.macs.join(' ')})`, `etcd has ${members.length} members`],
+      says: `${name} was removed from the cluster and has not been replaced yet`,
+      evidence: [`removed on ${was.at} (${was.macs.join(' ')})`, `etcd has ${plural(members.length, 'member')}`],
     };
   },
   recover: (rack, { machine = '' }, wish) =>

@@ -3,16 +3,18 @@ import type { RecoveryCase } from '../recovery-case.ts';
 import { ailment } from './ailment.ts';
 import { tell } from './by-hand.ts';
 
-/** Somebody answers at the address of a machine of this role, and does not let us in: so no plan reaches it. */
+/**
+ * A host responds at the address of a machine with this role, but TLS authentication fails, so no plan can reach it.
+ */
 export const keysRefused = (role: MachineFacts['role']): RecoveryCase =>
   ailment({
     kind: 'keys-refused',
     isMisleading: role === 'controlplane',
     seenBy: ({ role: own, talos }) =>
       own === role && isSilent(talos) && talos.isOfKeys === true ? talos.silence : undefined,
-    says: 'answers, and its certificate and ours do not fit',
+    says: 'is reachable, but TLS certificate verification fails',
     recover: tell(
       ({ machine = '' }) =>
-        `Compare the clocks of ${machine} and of this computer. rackwright certs tells what has ended. After a rotation at another computer, fetch the sealed keys from there. If its clock is right by now and rackwright storage status is well: rackwright power cycle ${machine}.`,
+        `Compare the clocks of ${machine} and this computer. rackwright certs shows expired certificates. If the CA was rotated on another computer, copy the encrypted secrets from there. If its clock is now correct and rackwright storage status is healthy: rackwright power cycle ${machine}.`,
     ),
   });

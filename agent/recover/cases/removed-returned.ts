@@ -4,23 +4,23 @@ import { shutDownReturned } from '../../node/returned/shut-down-returned.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { byHand } from './by-hand.ts';
 
-/** A removed machine has booted its old disk. What it answers would be taken for the word of its successor. */
+/** A removed machine has booted from its old disk. Its responses would be mistaken for those of its replacement. */
 export const removedReturned: RecoveryCase = {
   kind: 'removed-returned',
   find: ({ returned: [first] = [] }) =>
     first && {
-      says: `The ${first.name} that was removed (${first.macs.join(' ')}) runs again, with its old name and address`,
+      says: `The removed ${first.name} (${first.macs.join(' ')}) is running again, with its old name and address`,
       evidence: [
         first.address === undefined
-          ? `Kubernetes: the node ${first.name} reports the UUID of its board`
-          : `${first.address}: it answers, with the keys of the cluster`,
+          ? `Kubernetes: Node ${first.name} reports the removed machine's system UUID`
+          : `${first.address}: responds with the cluster's certificates`,
       ],
     },
   async recover(rack, { says }, { approval }, { returned: [first] = [] }) {
     const [like] = rack.options.rackFile.spec.machines;
     if (first?.address === undefined || like === undefined)
-      throw byHand({ says, remedy: 'Its address does not lead to it from here. Pull its plug, and wipe its disk.' });
-    const done = `the removed ${first.name} has shut down; pull its plug until its disk is wiped`;
+      throw byHand({ says, remedy: 'It cannot be reached at its address from here. Unplug it and wipe its disk.' });
+    const done = `the removed ${first.name} has shut down; keep it unplugged until its disk is wiped`;
     return runProposal(
       rack,
       await proposeSteps(rack, [shutDownReturned(rack, first, like)], { machines: [], approval, done }),

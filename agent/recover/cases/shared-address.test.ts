@@ -10,7 +10,7 @@ const { signal } = new AbortController();
 const [ours, stranger] = ['52:54:00:00:00:01', '02:00:00:00:00:66'];
 const neighbour = vip.replace(/\d+$/, '250');
 
-/** Kubernetes answers only beside the shared address, which no machine has on a link or in its config. */
+/** Kubernetes responds everywhere except at the VIP, which no machine has on a link or in its config. */
 const rackWhere = (holder: string, address: string) =>
   ({
     options: { rackFile: { spec }, stateDirectory: '/', pause: signal, stop: signal, emit: () => undefined },
@@ -33,10 +33,10 @@ const rackWhere = (holder: string, address: string) =>
   }) as unknown as OpenRack;
 
 it.each([
-  ['a stranger answers for it', stranger, neighbour, `${stranger} answers for the shared address`],
+  ['an unknown host responds at it', stranger, neighbour, `${stranger} responds at the VIP`],
   ['this computer has it', ours, vip, 'This computer has'],
-  ['no config has it', ours, neighbour, 'it is on the link of no control plane'],
-])('nobody boots for a lost shared address when %s', async (_when, holder, address, says) => {
+  ['no config has it', ours, neighbour, 'the VIP is assigned to no control plane'],
+])('reboots nothing for a lost VIP when %s', async (_when, holder, address, says) => {
   await expect(
     vipLost.recover(rackWhere(holder, address), { says: '', evidence: [] }, {} as never, well),
   ).rejects.toThrow(says);

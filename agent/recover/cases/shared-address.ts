@@ -12,15 +12,15 @@ import { vipCandidates } from '../looking/vip-candidates.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 import { byHand } from './by-hand.ts';
 
-/** The election is a lease of 60 s in etcd: after a crash the address has moved by then. */
+/** The VIP election uses a 60 s etcd lease, so after a crash the VIP has moved by then. */
 const patience: Millis = seconds(90);
 
 const isDoubled = ({ holders }: VipFacts) => holders.length > 1;
 const isLost = ({ servedOnlyBy }: VipFacts) => servedOnlyBy.length > 0;
 const isWell = (vip: VipFacts) => !isDoubled(vip) && !isLost(vip);
 const evidenceOf = ({ holders, servedOnlyBy }: VipFacts) => [
-  `it is on the link of ${holders.join(' and ') || 'no control plane'}`,
-  ...servedOnlyBy.map((name) => `Kubernetes answers on ${name}`),
+  `the VIP is assigned to ${holders.join(' and ') || 'no control plane'}`,
+  ...servedOnlyBy.map((name) => `the Kubernetes API responds on ${name}`),
 ];
 
 const caseOf = (kind: string, says: string, isSo: (vip: VipFacts) => boolean): RecoveryCase => ({
@@ -29,13 +29,16 @@ const caseOf = (kind: string, says: string, isSo: (vip: VipFacts) => boolean): R
   recover: (rack, _finding, wish) => moveVip(rack, wish),
 });
 
-export const vipDoubled = caseOf('vip-doubled', 'Several control planes have the shared address', isDoubled);
-export const vipLost = caseOf('vip-lost', 'Kubernetes does not answer at its shared address', isLost);
+export const vipDoubled = caseOf('vip-doubled', 'The VIP is assigned to more than one control plane', isDoubled);
+export const vipLost = caseOf('vip-lost', 'The Kubernetes API is unreachable at the VIP', isLost);
 
-/** Talos has no call that gives the address up, and does not say who has it by right: its holders boot, one after another, until all is well. */
+/**
+ * Reboots the VIP holders one at a time until the VIP works. Talos has no call to release the VIP, and does not report
+ * which node won the election.
+ */
 async function moveVip(rack: OpenRack, wish: RebootWish): Promise<RunOutcome> {
   const { pause, emit } = rack.options;
-  emit({ type: 'plan.doubted', reason: 'The shared address is given 90 s to move by itself.' });
+  emit({ type: 'plan.doubted', reason: 'Waiting up to 90s for the VIP to fail over by itself.' });
   let vip = await settledVip(rack);
   if (!isWell(vip)) await ensureNoStranger(rack);
   const suspects = vip.holders.length > 0 || isWell(vip) ? vip.holders : await vipCandidates(rack);
@@ -47,11 +50,11 @@ async function moveVip(rack: OpenRack, wish: RebootWish): Promise<RunOutcome> {
   }
   if (pause.aborted) return { kind: 'interrupted' };
   if (isWell(vip) && vip.holders.length === 1 && (await isKubernetesThere(rack)))
-    return { kind: 'done', what: `${vip.holders.join()} has the shared address, and Kubernetes answers there` };
+    return { kind: 'done', what: `${vip.holders.join()} holds the VIP, and the Kubernetes API responds there` };
   throw byHand({
-    says: `The shared address is not well: ${evidenceOf(vip).join('; ')}`,
+    says: `The VIP is still not working: ${evidenceOf(vip).join('; ')}`,
     remedy:
-      'rackwright diff tells whether the configs have it, and on which link. See that the switch lets an address move between ports.',
+      'rackwright diff shows whether the machine configs have the VIP, and on which link. Check that the network switch allows an address to move between ports.',
   });
 }
 
@@ -65,7 +68,7 @@ async function settledVip(rack: OpenRack): Promise<VipFacts> {
   }
 }
 
-/** No boot of ours helps against somebody else who answers for the address. */
+/** Throws if a host other than a control plane uses the VIP, which no reboot can fix. */
 async function ensureNoStranger(rack: OpenRack): Promise<void> {
   const { vip, interface: interfaceName } = rack.options.rackFile.spec.network;
   const expected = memberSite(rack).controlPlanes.flatMap(({ name }) =>
@@ -73,12 +76,15 @@ async function ensureNoStranger(rack: OpenRack): Promise<void> {
   );
   const answer = await findAddressHolder(vip, { ...rack.ports, interfaceName, expected }, rack.options.pause);
   if (answer.kind === 'unasked')
-    rack.options.emit({ type: 'plan.doubted', reason: `Whether a stranger has ${vip} is not known: ${answer.why}.` });
+    rack.options.emit({ type: 'plan.doubted', reason: `Cannot tell whether another host uses ${vip}: ${answer.why}.` });
   if (answer.kind === 'ourselves')
-    throw byHand({ says: `This computer has the shared address ${vip}`, remedy: `Give ${interfaceName} another one.` });
+    throw byHand({
+      says: `This computer has the VIP ${vip}`,
+      remedy: `Assign a different address to ${interfaceName}.`,
+    });
   if (answer.kind === 'somebody' && !expected.includes(answer.mac))
     throw byHand({
-      says: `${answer.mac} answers for the shared address ${vip}, and is no control plane`,
-      remedy: 'Find its port in the table of the switch, and give it another address.',
+      says: `${answer.mac} responds at the VIP ${vip}, but is not a control plane`,
+      remedy: "Find its port in the switch's MAC address table, and give that host a different address.",
     });
 }

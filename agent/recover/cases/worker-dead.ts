@@ -1,3 +1,4 @@
+import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { isSilent, told } from '../../status/cluster-facts.ts';
@@ -7,8 +8,8 @@ import type { RecoveryCase } from '../recovery-case.ts';
 import { ailment } from './ailment.ts';
 
 /**
- * A worker answers neither us nor Kubernetes. By its cause and not by a timer: one whose kubelet reports has lost our network alone, and
- * its pods are well.
+ * A worker is unreachable for both Rackwright and Kubernetes. Decided by evidence, not by a timer: if its kubelet still
+ * reports, only this computer has lost contact and its pods are fine.
  */
 export const workerDead: RecoveryCase = {
   kind: 'worker-dead',
@@ -19,7 +20,7 @@ export const workerDead: RecoveryCase = {
       if (role !== 'worker' || !isSilent(talos) || node?.problem === undefined || node.isOutOfService) continue;
       return {
         machine: name,
-        says: `${name} is dead: its pods wait for it, and so do those that need its volumes`,
+        says: `${name} is dead: its pods are stuck, and so are pods that need its volumes`,
         evidence: [`${address}: ${talos.silence}`, `Kubernetes: ${node.problem}`],
       };
     }
@@ -29,7 +30,7 @@ export const workerDead: RecoveryCase = {
     runProposal(rack, await proposeOutOfService(rack, ensureMachine(rack.options.rackFile.spec, machine), wish)),
 };
 
-/** A machine that was out of service is there again. */
+/** A machine that was taken out of service is reachable again. */
 export const machineBack: RecoveryCase = {
   kind: 'machine-back',
   find({ machines, kubernetes }) {
@@ -38,21 +39,26 @@ export const machineBack: RecoveryCase = {
         isOutOfService && problem === undefined && machines.some((one) => one.name === name && !isSilent(one.talos)),
     );
     if (node === undefined) return undefined;
-    const says = `${node.name} is back, and Kubernetes sends it no pods: it was called dead`;
-    return { machine: node.name, says, evidence: [`Kubernetes: ${node.name} is Ready, and out of service`] };
+    const says = `${node.name} is back, but gets no pods because it is tainted out-of-service`;
+    return { machine: node.name, says, evidence: [`Kubernetes: ${node.name} is Ready and out of service`] };
   },
   recover: async (rack, { machine = '' }, wish) =>
     runProposal(rack, await proposeInService(rack, ensureMachine(rack.options.rackFile.spec, machine), wish)),
 };
 
-/** Whether a machine is back soon only its operator knows: he says no to this plan then. */
+/**
+ * Volumes lack the replicas of an out-of-service worker. Only the operator knows whether it will be back soon, and can
+ * decline the plan if so.
+ */
 export const workerAway: RecoveryCase = ailment({
   kind: 'worker-away',
   seenBy({ name }, { shortages }) {
     const volumes = shortages?.get(name) ?? [];
-    return volumes.length === 0 ? undefined : `${volumes.length} without all copies: ${volumes.slice(0, 5).join(', ')}`;
+    return volumes.length === 0
+      ? undefined
+      : `${plural(volumes.length, 'volume')} missing replicas: ${volumes.slice(0, 5).join(', ')}`;
   },
-  says: 'is out of service, and volumes lack its copies: unless it is back soon, they need others',
+  says: 'is out of service, and volumes are missing its replicas: unless it is back soon, they need new ones',
   recover: (rack, { machine = '' }, wish) =>
     copyElsewhere(rack, ensureMachine(rack.options.rackFile.spec, machine), wish),
 });

@@ -9,7 +9,7 @@ import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { lookAtAccess } from './look-at-access.ts';
 
-it('calls a kubeconfig and a talosconfig bad once their certificates have ended, and not before', async () => {
+it('flags a kubeconfig and a talosconfig only once their certificates have expired', async () => {
   const ports = { files: new MemoryFiles(), clock: new VirtualClock(), random: trueRandom };
   const secrets = clusterSecrets({ path: '/state/secrets.age', identityPath: '/keys.txt', ...ports });
   await secrets.mint();

@@ -1,16 +1,20 @@
 import { Fault } from '../../../core/fault.ts';
 import type { Clock } from '../../../core/ports.ts';
+import { plural } from '../../../core/values/plural.ts';
 import type { AccessFiles } from '../../../rack/access/access-files.ts';
 import type { RackPorts } from '../../../rack/run/open-rack.ts';
 import { type ListedCertificate, listCertificates, parseKubeconfig, parseTalosconfig } from '../../../talos/index.ts';
 
-/** A file beside the rack file that opens the cluster no more. */
+/** A kubeconfig or talosconfig next to the rack file that no longer gives access to the cluster. */
 export interface BadAccess {
   readonly file: keyof AccessFiles;
   readonly why: string;
 }
 
-/** Reads files only. A talosconfig that is gone is missed by no command, and neither is a file that nobody can read judged here. */
+/**
+ * Finds a missing kubeconfig and expired client certificates, by reading local files only. A missing talosconfig is
+ * ignored because no command needs it. Unparsable files are ignored too.
+ */
 export async function lookAtAccess({
   accessFiles,
   ports: { files, clock },
@@ -22,11 +26,11 @@ export async function lookAtAccess({
   for (const file of ['kubeconfig', 'talosconfig'] as const) {
     const path = accessFiles[file];
     const text = await files.readText(path);
-    if (text === undefined && file === 'kubeconfig') bad.push({ file, why: `${path} is not there` });
+    if (text === undefined && file === 'kubeconfig') bad.push({ file, why: `${path} does not exist` });
     const ended =
       text === undefined ? undefined : certificatesIn(file, text, clock).find(({ daysLeft }) => daysLeft < 0);
     if (ended !== undefined)
-      bad.push({ file, why: `${path} has a certificate that ended ${-ended.daysLeft} days ago` });
+      bad.push({ file, why: `${path} has a certificate that expired ${plural(-ended.daysLeft, 'day')} ago` });
   }
   return bad;
 }

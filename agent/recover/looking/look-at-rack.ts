@@ -16,7 +16,7 @@ import { lookAtShortages } from './look-at-shortages.ts';
 import { lookAtSwitches } from './look-at-switches.ts';
 import { lookAtVip } from './look-at-vip.ts';
 
-/** What `status` knows, and what takes longer to ask than that may. */
+/** Collects the facts for `recover`: those of `status`, plus the ones that take too long for it. */
 export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
   const { cluster, options, ports, memory, journal } = rack;
   const {
@@ -50,7 +50,10 @@ export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
   };
 }
 
-/** Without its config a machine is at the address that DHCP gave it. A successor that waits there says nothing of the one before it. */
+/**
+ * Looks for an unreachable machine at its DHCP address, where it is if it has lost its config. A replacement waiting
+ * there says nothing about the old machine.
+ */
 async function findElsewhere(rack: OpenRack, machine: MachineFacts): Promise<MachineFacts> {
   const { rackFile, stop } = rack.options;
   if (!isSilent(machine.talos)) return machine;

@@ -3,7 +3,10 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { type ClusterFacts, told } from '../../status/cluster-facts.ts';
 import { readShortages } from '../out-of-service/copy-elsewhere.ts';
 
-/** The volumes that lack copies, by machine that is out of service. A LINSTOR that is silent holds up no other case. */
+/**
+ * Returns the volumes that lack replicas, per out-of-service machine. An unreachable LINSTOR does not block other
+ * recovery cases.
+ */
 export async function lookAtShortages(
   rack: OpenRack,
   { kubernetes, storage }: Pick<ClusterFacts, 'kubernetes' | 'storage'>,
@@ -12,7 +15,7 @@ export async function lookAtShortages(
   for (const { name, isOutOfService, problem } of told(kubernetes)?.nodes ?? []) {
     if (storage === undefined || isOutOfService !== true || problem === undefined) continue;
     const found = await readShortages(rack, name).catch((thrown: unknown) => {
-      const reason = `Nobody says what volumes lack without ${name}: ${faultFrom(thrown).message}.`;
+      const reason = `Cannot determine which volumes lack replicas without ${name}: ${faultFrom(thrown).message}.`;
       rack.options.emit({ type: 'plan.doubted', reason });
       return [];
     });

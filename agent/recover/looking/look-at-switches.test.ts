@@ -14,14 +14,14 @@ async function look(rack: MortalRack, state: string) {
   return seen;
 }
 
-it('offers neither a machine that was given up nor a successor to be switched on', async () => {
+it('does not offer to power on a removed machine or a replacement', async () => {
   const rack = await MortalRack.start();
   await rack.journal.append({ type: 'machine.removed', machine: 'cp-2', macs: [rack.machine('cp-2').mac] });
   rack.putSpareInto('cp-3');
   expect(await look(rack, 'off')).toEqual({ 'cp-1': 'off' });
 });
 
-it('gives one that it has switched on the time to start, and no more', async () => {
+it('allows a machine that it powered on a limited time to boot', async () => {
   const rack = await MortalRack.start();
   await rack.journal.append({ type: 'step.started', step: bringBackStepId('cp-2') });
   expect(await look(rack, 'on')).toEqual({ 'cp-1': 'on', 'cp-2': 'starting', 'cp-3': 'on' });

@@ -8,15 +8,18 @@ import { isStillMeant } from '../../node/remove-dead/fence.ts';
 import { isRemoved } from '../../node/replace/slot-of.ts';
 import { type MachineFacts, told } from '../../status/cluster-facts.ts';
 
-/** `starting`: `recover` has switched it on a short while ago. */
+/** `starting` means that `recover` powered the machine on recently. */
 export type SwitchState = PowerState | 'starting';
 
-/** Large servers start for ten minutes. */
+/** Large servers take ten minutes to boot. */
 export const startsWithin: Millis = minutes(20);
 
 export const bringBackStepId = (name: string) => `bring-back/${name}`;
 
-/** What the switches say of control planes that do not vote. Nothing of one that was given up, or whose entry means its successor. */
+/**
+ * Reads the power state of control planes that do not vote. Skips removed machines and entries that already describe a
+ * replacement.
+ */
 export async function lookAtSwitches(
   rack: OpenRack,
   machines: readonly MachineFacts[],
@@ -26,7 +29,7 @@ export async function lookAtSwitches(
     .map(({ name }) => ensureMachine(rack.options.rackFile.spec, name))
     .filter((entry) => !isRemoved(rack, entry.name) && isStillMeant(rack, entry));
   const states = new Map<string, SwitchState>();
-  // A switch that is silent holds up no case; whoever wants to fence with it says so.
+  // An unreachable power control blocks no case. Fencing reports it if it is needed.
   const said = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(() => undefined)));
   for (const [at, { name }] of away.entries()) if (said[at] !== undefined) states.set(name, said[at]);
   return states;

@@ -5,13 +5,16 @@ import { resourceKinds } from '../../../talos/index.ts';
 import { findServing } from '../../power/reboot/beside-vip.ts';
 
 export interface VipFacts {
-  /** The control planes that have the shared address on a link. */
+  /** The control planes that have the VIP on a link. */
   readonly holders: readonly string[];
-  /** No Kubernetes answers there, and these control planes serve it at their own addresses. */
+  /** If the Kubernetes API is unreachable at the VIP: the control planes that serve it at their own addresses. */
   readonly servedOnlyBy: readonly string[];
 }
 
-/** Who has the shared address, and whether it leads to Kubernetes. Who is silent has nothing. */
+/**
+ * Reads which control planes hold the VIP and whether Kubernetes responds there. An unreachable machine does not count
+ * as a holder.
+ */
 export async function lookAtVip(
   { cluster, options: { rackFile, stop } }: OpenRack,
   controlPlanes: readonly MachineSpec[],

@@ -4,7 +4,10 @@ import { memberSite } from '../../etcd/member/member-site.ts';
 import { rebootStepId } from '../../power/reboot/reboot-machine.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
 
-/** Who may have won the shared address without showing it: those whose config has it, and last whom we have booted last. */
+/**
+ * Returns the control planes that may have won the VIP election without assigning the address: those with the VIP in
+ * their config, the most recently rebooted last.
+ */
 export async function vipCandidates(rack: OpenRack): Promise<readonly string[]> {
   const { rackFile, stop } = rack.options;
   const names: string[] = [];

@@ -5,8 +5,8 @@ import { copyElsewhere } from './copy-elsewhere.ts';
 
 const holders = ({ kubernetes }: MortalRack) => kubernetes.linstor.volumes.copies.get('orders');
 
-describe('a volume with a copy on a worker that stays away', () => {
-  it('gets one more elsewhere, which the next run waits for when the first was broken off', async () => {
+describe('a volume with a replica on an out-of-service worker', () => {
+  it('gets a new replica elsewhere, which the next run waits for after an interruption', async () => {
     const rack = await withDeadWorker({ workers: 5 });
     expect(await rack.run(copyElsewhere, 'node-1', (_step, leave) => leave())).toBe('interrupted');
     expect([await rack.run(copyElsewhere, 'node-1'), await rack.run(copyElsewhere, 'node-1')]).toEqual([
@@ -18,9 +18,9 @@ describe('a volume with a copy on a worker that stays away', () => {
 
   it.each([
     ['no other machine has a pool', 3],
-    ['what is left is no majority, and may be out of date', 2],
-    ['it has no other', 1],
-  ])('gets none, and is not called mended, when %s', async (_when, copies) => {
+    ['the remaining replica has no quorum and may be outdated', 2],
+    ['it has no other replica', 1],
+  ])('gets no replica and is not reported as repaired when %s', async (_when, copies) => {
     const rack = await withDeadWorker({ copies, workers: 3 });
     expect([await rack.run(copyElsewhere, 'node-1'), holders(rack)?.length]).toEqual([
       'agent/storage-not-mended',

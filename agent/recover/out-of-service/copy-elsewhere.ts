@@ -12,14 +12,17 @@ import { repairDeps } from '../../storage/repair/repair-deps.ts';
 import { notMended } from '../../storage/repair/repair-faults.ts';
 import { judgeAbsence, type Shortage, withoutNode } from './judge-absence.ts';
 
-/** What volumes lack now without this machine. Fault `agent/no-linstor`. */
+/** Reads which volumes lack replicas without this machine. Fault `agent/no-linstor`. */
 export async function readShortages(rack: OpenRack, name: string): Promise<readonly Shortage[]> {
   const { stop } = rack.options;
   const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
   return judgeAbsence(await repairDeps(rack).read(stop), wished, name);
 }
 
-/** Volumes get their number of copies on other machines; those on this one stay. Fault `agent/storage-not-mended`. */
+/**
+ * Restores the replica count of volumes on other machines. The replicas on this machine are kept. Fault
+ * `agent/storage-not-mended`.
+ */
 export async function copyElsewhere(
   rack: OpenRack,
   entry: MachineSpec,
@@ -36,8 +39,8 @@ export async function copyElsewhere(
     );
   const troubles = shortages.flatMap(({ reasons }) => reasons);
   for (const trouble of troubles)
-    rack.options.emit({ type: 'plan.doubted', reason: `Not mended by this: ${trouble}.` });
-  const done = `volumes have all their copies without ${name}`;
+    rack.options.emit({ type: 'plan.doubted', reason: `Not repaired by this plan: ${trouble}.` });
+  const done = `all volumes are fully replicated without ${name}`;
   const outcome = await runProposal(rack, await proposeSteps(rack, plan, { machines: [entry], approval, done }));
   if (troubles.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw notMended({ troubles });
   return outcome;

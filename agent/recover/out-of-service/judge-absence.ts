@@ -2,22 +2,25 @@ import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
 import { reasonsNotToLose } from '../../node/remove/judge-copies.ts';
 import { type CopyOrder, planCopies } from '../../storage/repair/plan-copies.ts';
 
-/** What the absence of a machine means for a volume that has too few current copies without it. */
+/** A volume that has too few UpToDate replicas while a machine is absent. */
 export interface Shortage {
   readonly resource: string;
-  /** None while the copies of an earlier run are being filled. */
+  /** Empty while the replicas created by an earlier run are still syncing. */
   readonly orders: readonly CopyOrder[];
-  /** Why it does not get all that it lacks. */
+  /** Why the volume cannot get all the replicas it lacks. */
   readonly reasons: readonly string[];
 }
 
-/** The same reading as if the node had no part in any volume. */
+/** Returns the reading without the node's replicas. */
 export const withoutNode = (reading: StorageReading, name: string): StorageReading => ({
   ...reading,
   replicas: reading.replicas.filter(({ node }) => node !== name),
 });
 
-/** The volumes that lack a copy while this node is away. Nothing is copied from what may be out of date. Pure. */
+/**
+ * Finds the volumes that lack a replica while this node is absent. Never replicates from data that may be outdated.
+ * Pure.
+ */
 export function judgeAbsence(
   reading: StorageReading,
   wished: ReadonlyMap<string, WishedCopies>,

@@ -14,7 +14,7 @@ const commands = [
   ['removed', leaveCluster],
 ] as const;
 
-it.each(commands)('a worker that comes back during the backup is not %s', async (_what, command) => {
+it.each(commands)('a worker that returns during the backup is not %s', async (_what, command) => {
   const rack = await withDeadWorker();
   const outcome = await rack.run(command, 'node-1', (step) => {
     if (step === 'backup-etcd') rack.machines.boot(rack.machine('node-1'));
@@ -23,7 +23,7 @@ it.each(commands)('a worker that comes back during the backup is not %s', async 
 });
 
 it.each(commands)(
-  'a worker that is switched on during the backup, and still silent, is not %s',
+  'a worker that is powered on during the backup, but still unreachable, is not %s',
   async (_what, command) => {
     const rack = await withDeadWorker();
     let state = 'off';
@@ -35,7 +35,7 @@ it.each(commands)(
   },
 );
 
-it.each(commands)('a worker without a switch is not %s without its typed name', async (_what, command) => {
+it.each(commands)('a worker without power control is not %s unless its name is typed', async (_what, command) => {
   const unnamed: MortalCommand = (rack, entry, wish) =>
     command(rack, entry, { ...wish, approval: { ...wish.approval, confirm: [] } });
   expect(await (await withDeadWorker()).run(unnamed, 'node-1')).toBe('installer/not-approved');

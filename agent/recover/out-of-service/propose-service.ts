@@ -17,7 +17,10 @@ interface Wish {
   readonly approval: Approval;
 }
 
-/** Pods and volumes of a dead machine to others. It stays a node, and may come back. */
+/**
+ * Proposes taking a dead machine out of service, so that its pods and volumes can move. Its Node is kept, and it may
+ * return.
+ */
 export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { approval }: Wish) {
   const { name } = entry;
   const { kube } = rack.cluster;
@@ -39,21 +42,22 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
   const view = await viewOf(rack, entry, plan);
   return {
     view,
-    // Kubernetes detaches by force then: whoever still writes would write beside the next one.
+    // Confirm unreachability first: Kubernetes force-detaches the volumes, so a machine that is still running would
+    // write alongside the next user.
     ensureReady: async () => outcomeOf(await rack.execute(plan.slice(0, 1))),
     ask() {
       if (fence !== undefined) return askApproval(view, [], approval);
-      const reason = `Only a person can know that ${name} is switched off. If it still runs, it goes on writing volumes that another machine opens now.`;
+      const reason = `Cannot verify that ${name} is powered off: make sure of that yourself. If it is still running, it keeps writing to volumes that another machine will open.`;
       rack.options.emit({ type: 'plan.doubted', reason });
-      return askApproval(view, [name], approval, 'takes pods and volumes from');
+      return askApproval(view, [name], approval, 'force-detaches pods and volumes from');
     },
     assumed: 'flags',
     plan: planNow,
-    done: `pods and volumes of ${name} may run elsewhere; when it is back, or stays away for long, run rackwright recover again`,
+    done: `the pods and volumes of ${name} can move to other nodes; run rackwright recover again when it is back, or if it stays down for long`,
   } satisfies Proposal<'flags' | 'prompt'>;
 }
 
-/** A machine that was out of service, and has booted since, gets pods again. */
+/** Proposes returning an out-of-service machine to service after it has rebooted. */
 export async function proposeInService(rack: OpenRack, entry: MachineSpec, { approval }: Wish) {
   const { name } = entry;
   const rememberedBoot = () => rememberedBootOf(rack.journal, name);
@@ -66,7 +70,7 @@ export async function proposeInService(rack: OpenRack, entry: MachineSpec, { app
     ask: () => askApproval(view, [], approval),
     assumed: 'flags',
     plan: () => plan,
-    done: `${name} is in service again`,
+    done: `${name} is back in service`,
   } satisfies Proposal<'flags' | 'prompt'>;
 }
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { KubeClient } from '../../../cluster/index.ts';
 import { putBackInService } from './take-out-of-service.ts';
 
-it('a machine that is back gets pods again only in another boot than the one in which it was called dead', async () => {
+it('a machine returns to service only if it has rebooted since it was declared dead', async () => {
   const node = {
     metadata: { name: 'node-1' },
     spec: { taints: [{ key: 'node.kubernetes.io/out-of-service' }] },

@@ -6,10 +6,13 @@ import type { UseKube } from '../../../rack/access/cluster-access.ts';
 
 const stepId = (name: string) => `out-of-service/${name}`;
 
-/** Kubernetes is told that a machine is off, and lets its pods and volumes go. The boot that it was in is remembered. */
+/**
+ * Step that applies the out-of-service taint, so that Kubernetes releases the node's pods and volumes. Records the
+ * node's boot ID.
+ */
 export const takeOutOfService = (name: string, kube: UseKube, after: readonly string[]): Step => ({
   id: stepId(name),
-  title: `Kubernetes gives up what runs on ${name}`,
+  title: `Taint ${name} as out-of-service`,
   machine: name,
   after,
   timeout: minutes(5),
@@ -18,41 +21,44 @@ export const takeOutOfService = (name: string, kube: UseKube, after: readonly st
       const node = await client.get('v1', 'Node', name, undefined, signal);
       if (node === undefined || isOutOfService(node)) return done;
       const boot = bootIdOf(node);
-      return todo('waits for it to come back', boot === undefined ? {} : { memory: { boot } });
+      return todo('Kubernetes is waiting for the node to return', boot === undefined ? {} : { memory: { boot } });
     }),
   apply: (_found, signal) => kube((client) => setOutOfService(client, name, true, signal)),
 });
 
-/** None of its volumes is attached to it any more, so that others may have them. */
+/** Step that waits until no volume is attached to the node, so that other nodes can attach them. */
 export const volumesLeave = (name: string, kube: UseKube, after: readonly string[]): Step => ({
   id: `volumes-leave/${name}`,
-  title: `Volumes are free to leave ${name}`,
+  title: `Wait for volumes to detach from ${name}`,
   machine: name,
   after,
   timeout: minutes(15),
   check: (_past, signal) =>
     kube(async (client) => {
       const volumes = await volumesOn(client, name, signal);
-      return volumes.length === 0 ? done : blocked(`still attached to it: ${volumes.join(', ')}`);
+      return volumes.length === 0 ? done : blocked(`still attached: ${volumes.join(', ')}`);
     }),
 });
 
 const neverOff = defineFault<{ name: string }>('agent/came-back-without-reboot', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `${name} is back, and was never off: its pods may still write volumes that others have now`,
-  state: ({ name }) => `${name} gets no pods: it is still out of service.`,
-  remedy: ({ name }) => `Reboot ${name} (talosctl reboot), and run the same command again.`,
+  title: ({ name }) =>
+    `${name} is back without having rebooted: its pods may still write to volumes that other nodes now use`,
+  state: ({ name }) => `${name} is still out of service and gets no pods.`,
+  remedy: ({ name }) => `Reboot ${name} (talosctl reboot), then run the same command again.`,
 });
 
-/** Pods may run again on a machine that was off: it has booted since, and has nothing of before open. */
+/**
+ * Step that removes the out-of-service taint. The node must have rebooted, so that it holds no volume open from before.
+ */
 export const putBackInService = (
   name: string,
   kube: UseKube,
   { rememberedBoot }: { readonly rememberedBoot: () => string | undefined },
 ): Step => ({
   id: `in-service/${name}`,
-  title: `Kubernetes may send pods to ${name} again`,
+  title: `Remove the out-of-service taint from ${name}`,
   machine: name,
   after: [],
   timeout: minutes(10),
@@ -64,12 +70,12 @@ export const putBackInService = (
       if (is.kind !== 'ready') return blocked(is.reason);
       const boot = bootIdOf(node);
       if (boot !== undefined && boot === rememberedBoot()) throw neverOff({ name });
-      return todo('is back, and still out of service');
+      return todo('is back, but still out of service');
     }),
   apply: (_found, signal) => kube((client) => setOutOfService(client, name, false, signal)),
 });
 
-/** The boot that the machine was in when it was taken out of service. */
+/** Returns the boot ID recorded when the machine was taken out of service. */
 export const rememberedBootOf = (
   journal: { readonly pastOf: (step: string) => { readonly memory?: Readonly<Record<string, string>> } },
   name: string,

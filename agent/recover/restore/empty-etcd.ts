@@ -6,7 +6,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { emptyStepId } from '../../../rack/memory/etcd-restore.ts';
 
-/** `some`: of whatever cluster. `waits`: none, and its etcd waits to be told with what to begin, or whom to join. */
+/** `some`: has etcd data, of any cluster. `waits`: has none, and etcd is waiting to be bootstrapped or to join. */
 export type EtcdData = 'some' | 'none' | 'waits' | { readonly why: string };
 
 export interface EmptyEtcd {
@@ -15,19 +15,19 @@ export interface EmptyEtcd {
   readonly gates: readonly Gate[];
   readonly find: FindMachine;
   readonly dataOf: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdData>;
-  /** Wipes the partition with the data and reboots; everything else on the machine stays. */
+  /** Wipes the partition with the etcd data and reboots. Everything else on the machine is kept. */
   readonly wipe: (entry: MachineSpec, seen: TalosObservation, signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * A control plane has nothing of the old etcd any more. Once seen, it is never looked at again in the same restore: what it has later
- * is the new one.
+ * Step that wipes the old etcd data from a control plane. Once confirmed it is not rechecked in the same restore,
+ * because any later data belongs to the new etcd.
  */
 export function emptyEtcd({ entry, after, gates, find, dataOf, wipe }: EmptyEtcd): Step {
   const { name } = entry;
   return defineStep<TalosObservation>({
     id: emptyStepId(name),
-    title: `${name} gives up its old data of etcd`,
+    title: `Wipe the old etcd data on ${name}`,
     machine: name,
     after,
     gates,
@@ -39,9 +39,9 @@ export function emptyEtcd({ entry, after, gates, find, dataOf, wipe }: EmptyEtcd
       if (stage !== 'running' && stage !== 'booting') return blocked(stage);
       const data = await dataOf(entry, signal);
       if (data === 'waits') return done;
-      if (data === 'none') return blocked('has no data, and does not wait for any yet');
+      if (data === 'none') return blocked('has no etcd data, but etcd is not waiting for bootstrap yet');
       if (data !== 'some') return blocked(data.why);
-      return todo('has data of the old etcd', { found: observation });
+      return todo('has old etcd data', { found: observation });
     },
     apply: (seen, signal) => wipe(entry, seen, signal),
   });

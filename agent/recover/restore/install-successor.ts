@@ -23,15 +23,16 @@ import { findSource } from './source/find-source.ts';
 export const nobodyLives = defineFault<undefined>('agent/no-control-plane-lives', {
   kind: 'operator',
   exitCode: 3,
-  title: () => 'No control plane answers that etcd could begin on',
+  title: () => 'No control plane is reachable to restore etcd on',
   state: () => 'Nothing was changed.',
   remedy: () =>
-    'Bring one of them back. If all are gone for good, put mac or uuid, and disk, of another machine into the entry of one, and run the same command again.',
+    'Bring one back. If all are permanently lost, set mac or uuid, and disk, of one entry to those of a replacement machine. Then run the same command again.',
 });
 
 /**
- * Where no control plane is left: installs one that the rack file names in the place of a dead one, or that has lost its config. Its etcd
- * waits then. Nothing is given up without a whole backup. Faults `agent/no-control-plane-lives`, `agent/no-whole-backup`.
+ * Installs a control plane when none is left: a replacement named in the rack file, or a machine that lost its config.
+ * Its etcd then waits for bootstrap. Nothing is discarded unless a verified backup exists. Faults:
+ * `agent/no-control-plane-lives`, `agent/no-whole-backup`.
  */
 export async function installSuccessor(
   rack: OpenRack,
@@ -52,11 +53,16 @@ export async function installSuccessor(
       ? [silent, noteRemoved(name, { ...removed, after: [silent.id] })]
       : [forgetInstall(name, memory, [])];
     if (isOther(entry))
-      options.emit({ type: 'plan.doubted', reason: `Go on only when the old ${name} is switched off for good.` });
-    const losing = { names: [name], does: 'gives up' };
+      options.emit({ type: 'plan.doubted', reason: `Continue only if the old ${name} is permanently powered off.` });
+    const losing = { names: [name], does: 'permanently removes' };
     const outcome = await runProposal(
       rack,
-      await proposeSteps(rack, plan, { ...wish, machines: [entry], losing, done: `the place of ${name} is free` }),
+      await proposeSteps(rack, plan, {
+        ...wish,
+        machines: [entry],
+        losing,
+        done: `${name} is ready to be reinstalled`,
+      }),
     );
     if (outcome.kind !== 'done') return outcome;
   }

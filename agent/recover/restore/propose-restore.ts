@@ -17,7 +17,10 @@ import { stayLeaderless } from './stay-leaderless.ts';
 
 type Survivors = Pick<RestoreWish, 'living'> & Pick<Lives, 'dead'>;
 
-/** etcd from the backup that knows most, on the control planes that live. Fault `agent/no-whole-backup`. */
+/**
+ * Proposes restoring etcd on the surviving control planes, from the backup with the highest revision. Fault
+ * `agent/no-whole-backup`.
+ */
 export async function proposeRestore(
   rack: OpenRack,
   { living, dead }: Survivors,
@@ -34,13 +37,13 @@ export async function proposeRestore(
     ...(await proposeSteps(rack, plan, {
       machines: [...living, ...dead],
       approval,
-      losing: { names: [rackFile.spec.name], does: 'takes back to the moment of a backup' },
-      done: `etcd lives again on ${living.map(({ name }) => name).join(', ')}, as it was ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
+      losing: { names: [rackFile.spec.name], does: 'discards all changes since the backup in cluster' },
+      done: `etcd was restored on ${living.map(({ name }) => name).join(', ')} to its state at ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
     })),
     async ensureReady() {
       emit({ type: 'plan.doubted', reason: whatIsLost(backup, ports.clock.now().getTime()) });
       if (dead.length > 0) emit({ type: 'plan.doubted', reason: firstBringBack(fenced) });
-      // Who was given up by an earlier run is listened to once, by the plan itself.
+      // A machine that an earlier run removed is checked for unreachability only once, by the plan itself.
       const isNew = ({ id, machine = '' }: Step) => id.startsWith('silent/') && !isRemoved(rack, machine);
       const starting = living.length > dead.length ? [stayLeaderless(leaderlessGate(rack, living), ports.clock)] : [];
       return outcomeOf(await rack.execute([...starting, ...plan.filter(isNew)]));
@@ -53,7 +56,10 @@ export async function proposeRestore(
   };
 }
 
-/** What is left of a restore once a machine was told to begin with the backup: nothing is wiped any more, and no name is typed. */
+/**
+ * Proposes the rest of a restore whose bootstrap was already requested. Nothing more is wiped, so no name has to be
+ * typed.
+ */
 export async function proposeRestOfRestore(
   rack: OpenRack,
   { living, dead }: Survivors,
@@ -68,14 +74,14 @@ export async function proposeRestOfRestore(
   const whole = restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
   const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isTold ? 0 : 1));
   const plan = rest.map((step) => ({ ...step, after: step.after.filter((id) => rest.some((one) => one.id === id)) }));
-  const done = 'etcd lives again, and its controllers run';
+  const done = 'etcd is restored, and the controllers are running again';
   return { ...(await proposeSteps(rack, plan, { machines: living, approval, done })), next: 'rackwright recover' };
 }
 
 const fencesOf = (rack: OpenRack, dead: readonly MachineSpec[]) =>
   Promise.all(dead.map(async (entry) => ({ entry, fence: await findFence(rack, entry) })));
 
-/** The steps that it may come to, as far as that is known before anybody has looked. */
+/** Returns the steps that may run, as far as they are known before inspecting the machines. */
 export function restoreSteps(rack: OpenRack): Plan {
   const [first, ...others] = rack.options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
   if (first === undefined) return [];
@@ -85,7 +91,7 @@ export function restoreSteps(rack: OpenRack): Plan {
 function firstBringBack(dead: RestoreWish['dead']): string {
   const names = dead.map(({ entry }) => entry.name).join(' or ');
   const loose = dead.flatMap(({ entry, fence }) => (fence === undefined ? [entry.name] : []));
-  const first = `Switch on ${names} first if that is possible at all: a member that returns loses nothing.`;
-  if (loose.length === 0) return `${first} This plan switches them off.`;
-  return `${first} Go on only when ${loose.join(' and ')} are switched off for good: if they came back together, there would be two clusters.`;
+  const first = `If at all possible, power on ${names} first: bringing a member back loses no data.`;
+  if (loose.length === 0) return `${first} This plan fences (powers off) the unreachable control planes.`;
+  return `${first} Continue only if ${loose.join(' and ')} will stay powered off: if the old members came back together, there would be two clusters.`;
 }

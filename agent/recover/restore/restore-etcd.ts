@@ -8,30 +8,30 @@ import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
 const otherTold = defineFault<{ told: string; name: string }>('agent/restore-begun-elsewhere', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ told }) => `etcd was told to begin from the backup on ${told}, which does not answer any more`,
-  state: ({ told, name }) => `${name} was told nothing: if ${told} comes back, there would be two clusters.`,
+  title: ({ told }) => `The etcd restore was started on ${told}, which is now unreachable`,
+  state: ({ told, name }) => `No restore was started on ${name}: if ${told} came back, there would be two clusters.`,
   remedy: ({ told }) =>
-    `Bring ${told} back and run the same command again; or switch it off for good, and run it with --retry ${restoreStepId}.`,
+    `Bring ${told} back and run the same command again; or power it off permanently and add --retry ${restoreStepId}.`,
 });
 
 export interface RestoreEtcd {
-  /** The one machine on which it begins; the others join it. */
+  /** The one machine on which etcd is bootstrapped. The others join it. */
   readonly entry: MachineSpec;
   readonly after: readonly string[];
   readonly askEtcd: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdView>;
-  /** Sends the backup, and tells the machine to begin with it. */
+  /** Uploads the snapshot and requests a bootstrap from it. */
   readonly begin: (entry: MachineSpec, signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * etcd lives again with what is in a backup, and one member. Only one machine is ever told, and Talos refuses where there are data; so
- * telling the same one again is safe.
+ * Step that bootstraps a single-member etcd from a backup. Only one machine is ever bootstrapped, and Talos refuses if
+ * it has data, so repeating the request to the same machine is safe.
  */
 export function restoreEtcd({ entry, after, askEtcd, begin }: RestoreEtcd): Step {
   const { name } = entry;
   return defineStep<MachineSpec>({
     id: restoreStepId,
-    title: `etcd begins on ${name} with the backup`,
+    title: `Bootstrap etcd on ${name} from the backup`,
     machine: name,
     after,
     timeout: minutes(30),
@@ -42,9 +42,9 @@ export function restoreEtcd({ entry, after, askEtcd, begin }: RestoreEtcd): Step
       const view = await askEtcd(entry, signal);
       if (view.kind === 'member') return done;
       if (view.kind === 'unclear') return blocked(view.reason);
-      if (view.isTold === true) return blocked(`begins${view.says === undefined ? '' : `: ${view.says}`}`);
+      if (view.isTold === true) return blocked(`is starting${view.says === undefined ? '' : `: ${view.says}`}`);
       const memory = { machine: name };
-      return todo(view.says ?? 'waits to be told', { found: entry, memory, untouched: true });
+      return todo(view.says ?? 'is waiting for bootstrap', { found: entry, memory, untouched: true });
     },
     apply: begin,
   });

@@ -13,10 +13,10 @@ import { stayLeaderless } from './stay-leaderless.ts';
 const [cp1, cp2, cp3] = healthySpec.machines as readonly [never, never, never];
 const { signal } = new AbortController();
 const never = { uncertain: false, confirmed: false };
-const fail = () => Promise.reject(new Error('is not asked here'));
+const fail = () => Promise.reject(new Error('unexpected call'));
 
 describe('restorePlan', () => {
-  it('fences the dead, empties the machine that begins anew last, and lets the others join after it', () => {
+  it('fences dead machines, wipes the bootstrap machine last, and lets the others join it', () => {
     const plan = restorePlan({
       living: [cp1, cp3],
       dead: [
@@ -66,13 +66,13 @@ describe('emptyEtcd', () => {
     expect(await stepWith(data).check(never, signal)).toMatchObject({ kind });
   });
 
-  it('never takes the new data for the old ones', async () => {
+  it('never mistakes the new data for the old', async () => {
     expect(await stepWith('some').check({ uncertain: false, confirmed: true }, signal)).toEqual({ kind: 'done' });
   });
 });
 
 describe('restoreEtcd', () => {
-  it('tells no second machine while it is open what the first one has begun', async () => {
+  it("does not bootstrap a second machine while the first one's outcome is unknown", async () => {
     const step = restoreEtcd({ entry: cp1, after: [], askEtcd: async () => ({ kind: 'waiting' }), begin: fail });
     const told = (machine: string) => step.check({ uncertain: true, confirmed: false, memory: { machine } }, signal);
     await expect(told('cp-3')).rejects.toMatchObject({ code: 'agent/restore-begun-elsewhere', exitCode: 3 });
@@ -81,7 +81,7 @@ describe('restoreEtcd', () => {
 });
 
 describe('stayLeaderless', () => {
-  it('waits for three minutes, and ends the restore when a member knows a leader', async () => {
+  it('waits three minutes, and aborts the restore if a member has a leader', async () => {
     const clock = new VirtualClock();
     const status: { leader?: bigint } = {};
     const rack = { cluster: { talos: async () => status } } as unknown as OpenRack;

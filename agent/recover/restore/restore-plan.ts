@@ -13,26 +13,27 @@ import { type EmptyEtcd, emptyEtcd } from './empty-etcd.ts';
 import { type RestoreEtcd, restoreEtcd } from './restore-etcd.ts';
 
 export interface RestoreSite {
-  /** etcd begins anew on the first of them; the others join. */
+  /** etcd is bootstrapped on the first; the others join it. */
   readonly living: readonly [MachineSpec, ...MachineSpec[]];
   readonly dead: readonly {
     readonly silence: ProveSilent;
     readonly fence?: Fence | undefined;
     readonly removed: { readonly isNoted: () => boolean; readonly note: () => Promise<void> };
   }[];
-  /** Asked right before any data are given up, and before etcd begins anew. */
+  /** Evaluated right before each wipe and before the bootstrap. */
   readonly gates: readonly Gate[];
   readonly empty: Pick<EmptyEtcd, 'find' | 'dataOf' | 'wipe'>;
   readonly restore: Pick<RestoreEtcd, 'askEtcd' | 'begin'>;
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
-  /** Before LINSTOR and Flux may act on what the backup knows. */
+  /** Evaluated before LINSTOR and Flux resume with the restored state. */
   readonly compared: readonly Gate[];
 }
 
 /**
- * etcd from a backup, where its majority is lost for good. Who is silent is fenced first: two of them that come back together would be
- * the old cluster again, beside the new one. The machine that begins anew gives up its data last. The others join one after another by themselves.
+ * Plan that restores etcd from a backup after permanent quorum loss. Unreachable members are fenced first, because two
+ * that came back together would form the old cluster next to the new one. The bootstrap machine is wiped last. The
+ * others then join automatically, one at a time.
  */
 export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, kube, compared }: RestoreSite): Plan {
   const [first, ...others] = living;

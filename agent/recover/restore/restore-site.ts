@@ -18,9 +18,9 @@ import type { RestoreSite } from './restore-plan.ts';
 const majorityBack = defineFault<{ name: string }>('agent/etcd-majority-back', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `etcd has a leader again, as ${name} says: nothing has to be restored`,
-  state: () => 'Nothing was taken from etcd.',
-  remedy: () => 'Run rackwright recover again: it says what is left to do.',
+  title: ({ name }) => `${name} reports that etcd has a leader again: no restore is needed`,
+  state: () => 'No etcd data was discarded.',
+  remedy: () => 'Run rackwright recover again to see what is left to do.',
 });
 
 export interface RestoreWish {
@@ -30,7 +30,7 @@ export interface RestoreWish {
   readonly identities: readonly string[];
 }
 
-/** Joins the steps of a restore to the control planes that live. */
+/** Builds the dependencies of a restore on the surviving control planes. */
 export function restoreSite(rack: OpenRack, { living, dead, backup, identities }: RestoreWish): RestoreSite {
   const { watch, cluster, options, ports } = rack;
   const { talos, etcdCluster, kube } = cluster;
@@ -64,7 +64,7 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
           const snapshot = openBackup(backup, identities, ports.files);
           await client.etcdRecover(snapshot, { signal, deadline: minutes(5) });
           await client.bootstrap({ recover: true, signal }).catch((thrown: unknown) => {
-            // It has data: the check that follows tells whose.
+            // The machine already has data. The next check determines which cluster it belongs to.
             if (!(thrown instanceof Fault && thrown.code === 'talos/already-exists')) throw thrown;
           });
         }),
@@ -72,10 +72,10 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
   };
 }
 
-/** Who does not answer says nothing against it; one that knows a leader does. */
+/** Stops the restore if any old member has a leader. Unreachable members do not block it. */
 export const leaderlessGate = ({ cluster }: OpenRack, members: readonly MachineSpec[]): Gate => ({
   id: 'etcd-leaderless',
-  title: 'No member of the old etcd knows a leader',
+  title: 'No member of the old etcd has a leader',
   isFinal: true,
   async check(_found, signal) {
     const leads = await Promise.all(
@@ -91,10 +91,10 @@ export const leaderlessGate = ({ cluster }: OpenRack, members: readonly MachineS
   },
 });
 
-/** What is given up is in it, and nowhere else then. */
+/** Verifies the backup again, since after the wipe it is the only copy of the data. */
 const backupGate = ({ ports, options }: OpenRack, path: string, identities: readonly string[]): Gate => ({
   id: 'backup-whole',
-  title: 'The backup can be read whole',
+  title: 'The backup is intact',
   isFinal: true,
   async check() {
     if (path === '' && options.readOnly) return wait('a dry run takes no snapshot');

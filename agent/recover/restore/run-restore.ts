@@ -7,7 +7,10 @@ import { installSuccessor, nobodyLives } from './install-successor.ts';
 import { proposeRestOfRestore, proposeRestore } from './propose-restore.ts';
 import { sortByLife } from './sort-by-life.ts';
 
-/** Brings etcd back from a backup, from wherever an earlier run has left that; on a new machine when no control plane is left. */
+/**
+ * Restores etcd from a backup, resuming an earlier run if there is one. Installs a new machine first if no control
+ * plane is left.
+ */
 export async function runRestore(rack: OpenRack, wish: AddWish, how: 'anew' | 'go-on'): Promise<RunOutcome> {
   let lives = await sortByLife(rack, wish.discoveryTimeout);
   if (rack.options.pause.aborted) return { kind: 'interrupted' };
@@ -16,7 +19,7 @@ export async function runRestore(rack: OpenRack, wish: AddWish, how: 'anew' | 'g
     if (outcome.kind !== 'done') return outcome;
     lives = await sortByLife(rack, wish.discoveryTimeout);
   }
-  // One that was given up and runs again has the old data, and never joins.
+  // A removed machine that is running again has the old data and can never join.
   const [first, ...others] = lives.living.filter(({ name }) => how === 'anew' || !isRemoved(rack, name));
   if (first === undefined) throw nobodyLives(undefined);
   const propose = how === 'anew' ? proposeRestore : proposeRestOfRestore;

@@ -3,7 +3,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { sortByLife } from './sort-by-life.ts';
 
-it('does not take a successor that waits for the dead machine before it, until that was given up', async () => {
+it('counts a machine as dead despite its waiting replacement, until it is removed', async () => {
   const rack = await MortalRack.start();
   for (const name of ['cp-2', 'cp-3']) {
     rack.machines.off(rack.machine(name));

@@ -6,17 +6,22 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { isOtherMachine } from '../../node/replace/judge-slot.ts';
 import { slotOf } from '../../node/replace/slot-of.ts';
 
-/** The control planes of a rack. */
+/** A rack's control planes, grouped by state. */
 export interface Lives {
-  /** They run from their disks. Whoever was told to begin with the backup comes first. */
+  /** Running from their disks. A machine that was already asked to bootstrap comes first. */
   readonly living: readonly MachineSpec[];
-  /** In maintenance mode: no data to fear, and nothing to begin with. */
+  /** In maintenance mode: they have no old etcd data, but cannot be bootstrapped either. */
   readonly blank: readonly MachineSpec[];
-  /** Silent, or blank in the place of a machine that was not given up yet: that one has the old etcd on its disk. */
+  /**
+   * Unreachable, or a blank replacement for a machine that was not removed yet and still has the old etcd on its disk.
+   */
   readonly dead: readonly MachineSpec[];
 }
 
-/** One that an earlier run has told to give up its data is booting, and counts as dead only after `patience`. */
+/**
+ * Groups the control planes by state. One that an earlier run asked to wipe its data may be rebooting, and counts as
+ * dead only after `patience`.
+ */
 export async function sortByLife(rack: OpenRack, patience: Millis): Promise<Lives> {
   const { options, watch, memory, journal } = rack;
   const { clock } = rack.ports;
@@ -31,7 +36,7 @@ export async function sortByLife(rack: OpenRack, patience: Millis): Promise<Live
   const modeOf = async (entry: MachineSpec) => {
     let mode = await look(entry);
     if (mode !== 'silent' || !journal.pastOf(emptyStepId(entry.name)).uncertain) return mode;
-    emit({ type: 'plan.doubted', reason: `${entry.name} was told to reboot, and is waited for (--wait).` });
+    emit({ type: 'plan.doubted', reason: `Waiting for ${entry.name}, which was asked to reboot (--wait).` });
     while (mode === 'silent' && clock.monotonic() < until && !pause.aborted) {
       await clock.sleep(seconds(2), pause);
       mode = await look(entry);

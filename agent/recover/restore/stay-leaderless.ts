@@ -8,11 +8,14 @@ import { minutes } from '../../../core/values/millis.ts';
 
 const patience: Millis = minutes(3);
 
-/** Control planes that are just starting, as after a power cut, are given the time to find each other. Ends with the fault of the gate when they do. */
+/**
+ * Step that gives booting control planes time to find each other, as after a power cut. Fails with the gate's fault if
+ * they elect a leader.
+ */
 export function stayLeaderless(leaderless: Gate, clock: Pick<Clock, 'monotonic'>): Step {
   const step = awaitGate(leaderless, {
     id: 'etcd-stays-down',
-    title: 'etcd does not come back by itself',
+    title: 'Confirm that etcd does not recover by itself',
     after: [],
     timeout: minutes(10),
   });
@@ -23,7 +26,7 @@ export function stayLeaderless(leaderless: Gate, clock: Pick<Clock, 'monotonic'>
       const verdict = await step.check(past, signal);
       since ??= clock.monotonic();
       return clock.monotonic() - since < patience
-        ? blocked('most control planes run; they are given three minutes')
+        ? blocked('most control planes are running; waiting 3 minutes for quorum')
         : verdict;
     },
   };

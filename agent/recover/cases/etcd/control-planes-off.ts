@@ -10,30 +10,36 @@ import { bringBackStepId, startsWithin } from '../../looking/look-at-switches.ts
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
 import { quorumLost } from './quorum-lost.ts';
 
-/** While etcd has its majority a machine may be off on purpose. One that was just switched on is not dead, majority or not. */
+/**
+ * Returns the control planes to wait for. One that is off counts only when quorum is lost, since it may be off on
+ * purpose. One that was just powered on always counts.
+ */
 function awaited(facts: RecoveryFacts) {
   const isNeeded = quorumLost.find(facts) !== undefined;
   return [...(facts.switches ?? [])].filter(([, state]) => state === 'starting' || (state === 'off' && isNeeded));
 }
 
-/** The majority of etcd is away, and some of it has only lost its power: that is brought back before anything is given up. */
+/**
+ * etcd has lost quorum, but some members are only powered off. They are powered on before anything destructive is
+ * tried.
+ */
 export const controlPlanesOff: RecoveryCase = {
   kind: 'control-planes-off',
   find(facts) {
     const those = awaited(facts);
     if (those.length === 0) return undefined;
     return {
-      says: `etcd misses ${those.map(([name]) => name).join(', ')} for want of power: a member that returns loses nothing`,
+      says: `etcd members are down after a power-off (${those.map(([name]) => name).join(', ')}): bringing them back loses no data`,
       evidence: those.map(
         ([name, state]) =>
-          `${name}: ${state === 'off' ? 'its switch says off' : 'it was switched on, and does not vote yet'}`,
+          `${name}: ${state === 'off' ? 'its power control reports off' : 'powered on, but not voting yet'}`,
       ),
     };
   },
   async recover(rack, _finding, { approval }, facts) {
     const machines = awaited(facts).map(([name]) => ensureMachine(rack.options.rackFile.spec, name));
     const plan = (await Promise.all(machines.map((entry) => bringBack(rack, entry)))).flat();
-    const proposal = await proposeSteps(rack, plan, { machines, approval, done: 'etcd has its majority again' });
+    const proposal = await proposeSteps(rack, plan, { machines, approval, done: 'etcd has quorum again' });
     return runProposal(rack, { ...proposal, next: 'rackwright status' });
   },
 };
@@ -44,13 +50,13 @@ async function bringBack(rack: OpenRack, entry: MachineSpec): Promise<readonly S
   const on = { ...switchOn({ entry, power, after: [], clock: rack.ports.clock }), id: bringBackStepId(name) };
   const votes: Step = {
     id: `votes-again/${name}`,
-    title: `etcd on ${name} knows a leader`,
+    title: `Wait for etcd on ${name} to have a leader`,
     machine: name,
     after: [on.id],
     timeout: startsWithin,
     async check(_past, signal) {
       const { leader } = await rack.cluster.talos(entry, (client) => client.etcdStatus({ signal }));
-      return leader === undefined ? blocked('knows no leader') : done;
+      return leader === undefined ? blocked('has no leader') : done;
     },
   };
   return [on, votes];

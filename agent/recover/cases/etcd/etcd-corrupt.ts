@@ -12,14 +12,14 @@ const errorsOf = ({ machines }: RecoveryFacts) => [
   ...new Set(machines.flatMap(({ etcd }) => told(etcd)?.errors ?? [])),
 ];
 
-/** The one member that the alarm names; it has no seat when it has left already. */
+/** Returns the single member that the CORRUPT alarm names. `seat` is absent if it has already left. */
 function culpritOf(facts: RecoveryFacts) {
   const [id, ...more] = corruptMembers(errorsOf(facts));
   if (id === undefined || id === 0n || more.length > 0) return undefined;
   return { id, seat: etcdMembership(facts).members.find((one) => (one.id ?? one.voice?.id) === id) };
 }
 
-/** One member has other data than the majority: it leaves, and learns them anew. */
+/** One member's data differs from the majority's. It is removed, and resyncs when it rejoins. */
 export const etcdCorrupt: RecoveryCase = {
   kind: 'etcd-corrupt',
   find(facts) {
@@ -28,28 +28,28 @@ export const etcdCorrupt: RecoveryCase = {
       .map((error) => error.trim());
     if (evidence.length === 0) return undefined;
     const machine = culpritOf(facts)?.seat?.machine?.name;
-    const says = `etcd has found other data on ${machine ?? 'a member'} than on the others, and takes no writes`;
+    const says = `etcd has detected corrupt data on ${machine ?? 'a member'} and rejects writes`;
     return { says, evidence, ...(machine === undefined ? {} : { machine }) };
   },
   async recover(rack, { says, machine }, { approval }, facts) {
     const culprit = culpritOf(facts);
     if (culprit === undefined)
       throw byHand({
-        says: `${says}; it does not name a single one`,
+        says: `${says}; the alarm does not identify a single member`,
         remedy:
-          'Leave the alarm as it is. talosctl logs etcd on the leader has the hash of each member: let those leave that differ from the majority (talosctl etcd leave), then talosctl etcd alarm disarm and rackwright recover.',
+          "Do not disarm the alarm yet. talosctl logs etcd on the leader shows each member's hash. Remove the members that differ from the majority (talosctl etcd leave), then run talosctl etcd alarm disarm and rackwright recover.",
       });
     const { id, seat } = culprit;
     const deps = memberSite(rack);
     const machines = deps.controlPlanes.filter(({ name }) => name === machine);
     const entry = seat?.voice === undefined ? undefined : machines[0];
-    const plan = corruptMemberPlan({ id, entry, name: machine ?? `the member ${id.toString(16)}` }, deps);
-    const losing = { names: machines.map(({ name }) => name), does: 'gives up the data of etcd on' };
+    const plan = corruptMemberPlan({ id, entry, name: machine ?? `member ${id.toString(16)}` }, deps);
+    const losing = { names: machines.map(({ name }) => name), does: 'discards the etcd data on' };
     const proposal = await proposeSteps(rack, plan, {
       machines,
       approval,
       losing,
-      done: 'etcd takes writes again, and lacks a member',
+      done: 'etcd accepts writes again, with one member missing',
     });
     return runProposal(rack, { ...proposal, next: 'rackwright recover' });
   },

@@ -8,24 +8,24 @@ import { ailment } from '../ailment.ts';
 import { byHand } from '../by-hand.ts';
 import { quorumLost } from './quorum-lost.ts';
 
-/** An election is over by then, and a port of a switch forwards again. */
+/** Long enough for a leader election, or for a switch port to start forwarding again. */
 const patience: Millis = minutes(1);
 
-/** A member that is well and does not reach the others. Taking it out would mend nothing; a boot mends what is wrong on its side. */
+/** A healthy member cannot reach the others. Removing it would fix nothing; a reboot fixes problems on its own side. */
 export const etcdCutOff: RecoveryCase = ailment({
   kind: 'etcd-cut-off',
   seenBy: ({ etcd }, facts) =>
     told(etcd)?.hasLeader === false && (etcdMembership(facts).hasLeader || quorumLost.find(facts) === undefined)
-      ? 'its etcd answers, and knows no leader'
+      ? 'its etcd responds, but has no leader'
       : undefined,
-  says: 'does not reach the other members of etcd, or they are choosing a leader just now',
+  says: 'cannot reach the other etcd members, or a leader election is in progress',
   async recover(rack, { machine = '', says }, wish, facts) {
     const { emit, pause, stop, rackFile } = rack.options;
-    const remedy = `Let ${machine} and the other control planes reach each other on TCP port 2380: it catches up by itself. talosctl logs etcd names whom it misses.`;
+    const remedy = `Make sure that ${machine} and the other control planes can reach each other on TCP port 2380; it then catches up automatically. talosctl logs etcd shows which peers it cannot reach.`;
     if (!etcdMembership(facts).hasLeader) throw byHand({ says, remedy });
     emit({
       type: 'plan.doubted',
-      reason: `It is given a minute. No boot helps against a switch or a firewall. ${remedy}`,
+      reason: `Waiting 1 minute for it to reconnect. A reboot will not fix a switch or firewall problem. ${remedy}`,
     });
     await rack.ports.clock.sleep(patience, pause);
     if (pause.aborted) return { kind: 'interrupted' };
@@ -33,6 +33,6 @@ export const etcdCutOff: RecoveryCase = ailment({
     const { leader } = await rack.cluster.talos(entry, (client) => client.etcdStatus({ signal: stop }));
     return leader === undefined
       ? runReboot(rack, machine, wish)
-      : { kind: 'done', what: `${machine} knows a leader again` };
+      : { kind: 'done', what: `etcd on ${machine} has a leader again` };
   },
 });

@@ -4,7 +4,7 @@ import { proposeDefragment } from '../../../etcd/defrag/propose-defragment.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 
-/** etcd has reached its quota and takes no writes until somebody makes room and says so. */
+/** etcd has reached its quota, and rejects writes until space is freed and the alarm is disarmed. */
 export const etcdFull: RecoveryCase = {
   kind: 'etcd-full',
   find(facts) {
@@ -14,10 +14,13 @@ export const etcdFull: RecoveryCase = {
         .filter((error) => error.includes('NOSPACE'))
         .map((error) => `etcd on ${name}: ${error.trim()}`),
     );
-    // Talos takes back all alarms at once, and that one has to stay.
+    // Talos disarms all alarms at once, and a CORRUPT alarm must stay active.
     const isCorrupt = corruptMembers(members.flatMap(({ voice }) => voice?.errors ?? [])).length > 0;
     if (!hasLeader || isCorrupt || full.length === 0) return undefined;
-    return { says: 'etcd is full: what runs goes on, and nothing in the cluster can change', evidence: full };
+    return {
+      says: 'etcd is full (NOSPACE): workloads keep running, but nothing in the cluster can change',
+      evidence: full,
+    };
   },
   recover: async (rack, _finding, wish) => runProposal(rack, await proposeDefragment(rack, wish)),
 };

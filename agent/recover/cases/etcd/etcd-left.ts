@@ -4,12 +4,15 @@ import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 import { ailment } from '../ailment.ts';
 
-/** A control plane runs, and is no member of etcd. It joins by itself with the next boot, so it is not simply gone. */
+/**
+ * A running control plane is not an etcd member. It rejoins automatically on its next boot, so it cannot be treated as
+ * removed.
+ */
 export const etcdLeft: RecoveryCase = ailment({
   kind: 'etcd-left',
   seenBy({ name, role, talos }, { machines, memory, installing = [] }) {
     const { members, hasLeader } = etcdMembership({ machines });
-    // One that was given up is not installed, and is never let in again by this.
+    // A removed machine does not count as installed, so this case never lets it rejoin.
     const isOurs = told(memory)?.installed.has(name) === true && !installing.includes(name);
     const isUp = ['running', 'booting'].includes(told(talos)?.stage ?? '');
     return hasLeader &&
@@ -17,16 +20,16 @@ export const etcdLeft: RecoveryCase = ailment({
       isOurs &&
       isUp &&
       !members.some(({ machine }) => machine?.name === name)
-      ? `etcd has the members ${members.map((one) => one.name).join(', ')}`
+      ? `etcd members: ${members.map((one) => one.name).join(', ')}`
       : undefined;
   },
-  says: 'runs as a control plane, and is no member of etcd (if it is to stay out: rackwright node remove)',
+  says: 'is a running control plane, but not an etcd member (to keep it out: rackwright node remove)',
   recover: (rack, { machine = '' }, wish) => runReboot(rack, machine, wish),
 });
 
 export const rebootUnfinished: RecoveryCase = ailment({
   kind: 'reboot-unfinished',
-  seenBy: ({ name }, { rebooting = [] }) => (rebooting.includes(name) ? 'so the journal says' : undefined),
-  says: 'was told to boot, and was not given back to the cluster yet',
+  seenBy: ({ name }, { rebooting = [] }) => (rebooting.includes(name) ? 'recorded in the journal' : undefined),
+  says: 'has an unfinished reboot and has not been returned to service',
   recover: etcdLeft.recover,
 });

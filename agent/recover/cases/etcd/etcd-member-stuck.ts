@@ -14,7 +14,10 @@ function stuckOf(facts: RecoveryFacts) {
   return hasLeader && seat?.id !== undefined ? { ...seat, id: seat.id } : undefined;
 }
 
-/** A member does not come to vote: a learner, or one whose etcd does not start, as after its own check of its data has failed. */
+/**
+ * A member never becomes a voter: a stuck learner, or one whose etcd does not start, for example after failing its
+ * initial corruption check.
+ */
 export const etcdMemberStuck: RecoveryCase = {
   kind: 'etcd-member-stuck',
   find(facts) {
@@ -22,8 +25,8 @@ export const etcdMemberStuck: RecoveryCase = {
     return (
       seat && {
         ...(seat.machine && { machine: seat.machine.name }),
-        says: `etcd waits for ${seat.name}, and no other control plane may join or go down meanwhile`,
-        evidence: [seat.isLearner ? 'it is a learner' : 'its Talos answers, its etcd does not'],
+        says: `etcd is waiting for ${seat.name}; until then no other control plane can join or go down`,
+        evidence: [seat.isLearner ? 'it is a learner' : 'Talos is reachable, but etcd is not'],
       }
     );
   },
@@ -31,13 +34,13 @@ export const etcdMemberStuck: RecoveryCase = {
     const deps = memberSite(rack);
     const seat = stuckOf(facts);
     const machines = deps.controlPlanes.filter(({ name }) => name === machine);
-    const losing = { names: machines.map(({ name }) => name), does: 'gives up the data of etcd on' };
+    const losing = { names: machines.map(({ name }) => name), does: 'discards the etcd data on' };
     const plan = seat === undefined ? [] : stuckMemberPlan(seat, deps);
     const proposal = await proposeSteps(rack, plan, {
       machines,
       approval,
       losing,
-      done: 'etcd waits for nobody, and lacks a member',
+      done: 'the stuck member was removed; etcd has one member missing',
     });
     return runProposal(rack, { ...proposal, next: 'rackwright recover' });
   },

@@ -11,40 +11,43 @@ import type { RecoveryCase } from '../../recovery-case.ts';
 import { ailment } from '../ailment.ts';
 import { byHand } from '../by-hand.ts';
 
-/** Once or twice is a defragmentation, or an image that is unpacked. */
+/** One or two slow syncs can be caused by a defragmentation or by unpacking an image. */
 const tooOften = 3;
 
-/** The disk of a member is too slow. While it leads every write waits for it, so another one leads; the disk is for a person. */
+/**
+ * A member's disk is too slow. If that member leads, every write waits for it, so leadership is moved. The disk itself
+ * is left to the operator.
+ */
 export const etcdSlow: RecoveryCase = ailment({
   kind: 'etcd-slow',
   seenBy({ name }, { slowSyncs }) {
     const waits = slowSyncs?.get(name) ?? [];
     return waits.length < tooOften
       ? undefined
-      : `etcd has waited for its disk ${waits.length} times in ten minutes, last for ${waits.at(-1) ?? ''}`;
+      : `${waits.length} slow fdatasync calls in 10 minutes, the last taking ${waits.at(-1) ?? ''}`;
   },
   says: 'has a disk that is too slow for etcd',
   async recover(rack, { machine = '', says }, { approval }, { slowSyncs = new Map<string, readonly string[]>() }) {
     const slow = [...slowSyncs].filter(([, waits]) => waits.length >= tooOften).map(([name]) => name);
     const leader = (await etcdLeader(rack)) ?? '';
-    const remedy = `Move what else writes to the system disk of ${slow.join(', ')} elsewhere, or exchange it: rackwright describe machine ${machine} names it`;
+    const remedy = `Move other writers off the system disk of ${slow.join(', ')}, or replace the disk: rackwright describe machine ${machine} identifies it`;
     if (!slow.includes(leader) || slow.length === slowSyncs.size) throw byHand({ says, remedy });
     const entry = ensureMachine(rack.options.rackFile.spec, leader);
-    const wish = { machines: [entry], approval, done: `${leader} leads etcd no more. ${remedy}` };
+    const wish = { machines: [entry], approval, done: `${leader} is no longer the etcd leader. ${remedy}` };
     return runProposal(rack, await proposeSteps(rack, [stepDown(entry, rack.cluster)], wish));
   },
 });
 
 const stepDown = (entry: MachineSpec, { talos }: ClusterAccess): Step => ({
   id: `step-down/${entry.name}`,
-  title: `Another member than ${entry.name} leads etcd`,
+  title: `Move etcd leadership away from ${entry.name}`,
   machine: entry.name,
   after: [],
   timeout: minutes(2),
   async check(_past, signal) {
     const { leader, memberId } = await talos(entry, (client) => client.etcdStatus({ signal }));
-    if (leader === undefined) return blocked('knows no leader');
-    return leader === memberId ? todo('leads') : done;
+    if (leader === undefined) return blocked('has no leader');
+    return leader === memberId ? todo('is the leader') : done;
   },
   apply: (_found, signal) => talos(entry, (client) => handOver(client, signal)),
 });

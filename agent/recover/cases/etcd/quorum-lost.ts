@@ -3,7 +3,7 @@ import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 import { runRestore } from '../../restore/run-restore.ts';
 
-/** No majority of etcd is left, and none comes back by itself: etcd begins anew from what is known of it. */
+/** etcd has lost quorum and will not regain it by itself. It is restored from the most recent data available. */
 export const quorumLost: RecoveryCase = {
   kind: 'quorum-lost',
   find(facts) {
@@ -12,27 +12,27 @@ export const quorumLost: RecoveryCase = {
     const answering = members.filter(({ voice }) => voice !== undefined);
     if (hasLeader || answering.length >= majority || facts.restore === 'told') return undefined;
     return {
-      says: `etcd has lost its majority: ${answering.length} of ${members.length} members answer, ${majority} have to. The cluster stands still; what runs goes on`,
+      says: `etcd quorum lost: ${answering.length}/${members.length} members reachable, ${majority} required. Workloads keep running, but nothing in the cluster can change`,
       evidence: controlPlanes.map(({ name, address, talos, etcd }) => {
         const own = told(etcd);
-        if (own !== undefined) return `${name}: its etcd answers, and knows no leader`;
-        if (!isSilent(talos)) return `${name}: its Talos answers, its etcd does not`;
+        if (own !== undefined) return `${name}: its etcd responds, but has no leader`;
+        if (!isSilent(talos)) return `${name}: Talos is reachable, but etcd is not`;
         const isOn = (facts.switches?.get(name) ?? 'off') !== 'off';
-        return `${name}: ${address}: ${talos.silence}${isOn ? '; its switch says on, so it may be well behind a broken network' : ''}`;
+        return `${name}: ${address}: ${talos.silence}${isOn ? '; its power control reports on, so it may be healthy behind a network fault' : ''}`;
       }),
     };
   },
   recover: (rack, _finding, wish) => runRestore(rack, wish, 'anew'),
 };
 
-/** A restore was broken off after it had told a machine to begin: etcd may look well by now. */
+/** A restore was interrupted after it requested the bootstrap. etcd may look healthy by now. */
 export const restoreUnfinished: RecoveryCase = {
   kind: 'restore-unfinished',
   find: ({ restore }) =>
     restore && {
-      says: 'A restore of etcd is not finished',
+      says: 'An etcd restore is unfinished',
       evidence: [
-        `the journal: ${restore === 'told' ? 'etcd was told to begin with the backup' : 'Flux and LINSTOR were not released'}`,
+        `journal: ${restore === 'told' ? 'etcd bootstrap from the backup was requested' : 'Flux and LINSTOR have not been resumed'}`,
       ],
     },
   recover: (rack, _finding, wish) => runRestore(rack, wish, 'go-on'),

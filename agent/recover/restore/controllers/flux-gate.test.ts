@@ -21,7 +21,7 @@ async function answer(spec: RackSpec, restored: readonly KubeObject[]): Promise<
 }
 
 describe('Flux after a restore', () => {
-  it('goes on with the source of the rack file, however often it looks there', async () => {
+  it('resumes if its source matches the rack file, whatever the interval', async () => {
     expect(await answer(following(source), backupOf(source, { interval: '5m', suspend: false }))).toBe('pass');
   });
 
@@ -32,11 +32,11 @@ describe('Flux after a restore', () => {
     ['ref.semver of', backupOf(source, { ref: { tag: 'v2', semver: '1.x' } })],
     ['suspend of', backupOf(source, { suspend: true })],
     ['no OCIRepository', []],
-  ])('stays held for: %s', async (difference, restored) => {
+  ])('stays paused for: %s', async (difference, restored) => {
     expect(await answer(following(source), restored)).toContain(difference);
   });
 
-  it('stays held without a source when the backup lacks releases of the platform', async () => {
+  it('stays paused without a source if the backup lacks platform releases', async () => {
     expect(await answer(following(undefined), [])).toMatch(/HelmRelease \S+ is missing/);
   });
 });

@@ -8,14 +8,14 @@ const fluxDiffers = defineFault<{ differences: readonly string[] }>('agent/flux-
   kind: 'operator',
   exitCode: 3,
   title: ({ differences }) =>
-    `The backup has Flux bring something else than the rack file: ${differences.slice(0, 10).join('; ')}`,
+    `The Flux configuration in the backup differs from the rack file: ${differences.slice(0, 10).join('; ')}`,
   state: () =>
-    'etcd and Kubernetes live. Flux and LINSTOR are held still: no release goes back, and nothing is pruned.',
+    'etcd and Kubernetes are running. Flux and LINSTOR are paused, so no release is rolled back and nothing is pruned.',
   remedy: () =>
-    'Put right what is named (kubectl edit; rackwright platform diff has the values), and run the same command again. Where the backup is right: rackwright recover --override flux-compared=REASON.',
+    'Fix the differences above (kubectl edit; rackwright platform diff shows the values), then run the same command again. If the backup is correct: rackwright recover --override flux-compared=REASON.',
 });
 
-/** The keys that say what is applied. The rest of the tree follows from them, once the source is fetched anew. */
+/** The fields that determine what Flux applies. Everything else follows from them once the source is fetched again. */
 const decisive = [
   ['source', 'url'],
   ...['branch', 'tag', 'semver', 'name', 'commit', 'digest'].map((key) => ['source', 'ref', key] as const),
@@ -26,10 +26,13 @@ const decisive = [
   ['kustomization', 'suspend'],
 ] as const;
 
-/** What Flux is told by a restored etcd is what the rack file tells it: its source, or without one the whole platform. */
+/**
+ * Checks that the restored Flux configuration matches the rack file: the source, or the whole platform if there is no
+ * source.
+ */
 export const fluxGate = (spec: RackSpec, kube: UseKube): Gate => ({
   id: 'flux-compared',
-  title: 'Flux would bring what the rack file says',
+  title: 'The restored Flux configuration matches the rack file',
   async check(_found, signal) {
     const { source } = spec.flux;
     const differences = await kube((client) =>
@@ -45,7 +48,7 @@ async function compareSource(source: FluxSource, client: KubeClient, signal: Abo
     const { apiVersion, kind, metadata } = wanted;
     const restored = await client.get(apiVersion, kind, metadata.name, metadata.namespace, signal);
     if (restored === undefined) {
-      differences.push(`it has no ${kind} ${metadata.name}`);
+      differences.push(`the backup has no ${kind} ${metadata.name}`);
       continue;
     }
     for (const [, ...path] of decisive.filter(([of]) => of === which)) {

@@ -5,45 +5,51 @@ import { minutes } from '../../../../core/values/millis.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { releaseStepId } from '../../../../rack/memory/etcd-restore.ts';
 
-/** On a Deployment that is held: how many pods it is to have again. */
+/** Annotation on a paused Deployment, holding the replica count to restore. */
 const mark = 'rackwright.dev/held-replicas';
 
-/** By their labels. Each would start the next one again: they are held in this order, and released in the other. */
+/**
+ * The controllers, by label. Each would scale the next one up again, so they are paused in this order and resumed in
+ * reverse.
+ */
 const controllers = [
   ['app.kubernetes.io/part-of', 'flux'],
   ['app.kubernetes.io/component', 'piraeus-operator'],
   ['app.kubernetes.io/component', 'linstor-controller'],
 ] as const;
 
-/** Flux and LINSTOR's controller have no pods: what they know is as old as the backup. Volumes that are in use go on without them. */
+/**
+ * Step that scales Flux and the LINSTOR controller to zero, because their state is as old as the backup. Volumes in use
+ * keep working without them.
+ */
 export const holdControllers = (kube: UseKube, after: readonly string[]): Step =>
   defineStep<readonly KubeObject[]>({
     id: 'hold-controllers',
-    title: 'Flux and LINSTOR are held still',
+    title: 'Pause Flux and LINSTOR',
     after,
     timeout: minutes(30),
     async check(_past, signal) {
       const all = await listControllers(kube, signal);
       const running = all.filter((one) => replicasOf(one) > 0);
-      if (running.length > 0) return todo(`${namesOf(running)} may act`, { found: running });
+      if (running.length > 0) return todo(`still running: ${namesOf(running)}`, { found: running });
       const ending = all.filter((one) => (dig(one, 'status', 'replicas') ?? 0) !== 0);
-      return ending.length === 0 ? done : blocked(`waits for the pods of ${namesOf(ending)} to end`);
+      return ending.length === 0 ? done : blocked(`waiting for the pods of ${namesOf(ending)} to terminate`);
     },
     async apply(running, signal) {
       for (const one of running) await kube((client) => client.change(scaled(one, 0, String(replicasOf(one))), signal));
     },
   });
 
-/** Those that were held get their pods again; one that somebody else had stopped stays so. */
+/** Step that scales the paused controllers back up. A Deployment that was already at zero stays there. */
 export const releaseControllers = (kube: UseKube, after: readonly string[]): Step =>
   defineStep<readonly KubeObject[]>({
     id: releaseStepId,
-    title: 'LINSTOR and Flux may act again',
+    title: 'Resume LINSTOR and Flux',
     after,
     timeout: minutes(10),
     async check(_past, signal) {
       const held = (await listControllers(kube, signal)).filter((one) => heldOf(one) !== undefined);
-      return held.length === 0 ? done : todo(`${namesOf(held)} are held`, { found: held.toReversed() });
+      return held.length === 0 ? done : todo(`paused: ${namesOf(held)}`, { found: held.toReversed() });
     },
     async apply(held, signal) {
       for (const one of held) await kube((client) => client.change(scaled(one, Number(heldOf(one)), null), signal));
@@ -51,7 +57,7 @@ export const releaseControllers = (kube: UseKube, after: readonly string[]): Ste
   });
 
 async function listControllers(kube: UseKube, signal: AbortSignal): Promise<readonly KubeObject[]> {
-  // An API server that is starting may not serve the kind yet, which looks like an empty list.
+  // A starting API server may not serve the kind yet, which must not be mistaken for an empty list.
   const all = await kube(async (client) => client.listResource('apps/v1', 'deployments', signal));
   if (all === undefined) throw notServed(undefined);
   return controllers.flatMap(([key, value]) => all.filter(({ metadata }) => metadata.labels?.[key] === value));
@@ -59,16 +65,16 @@ async function listControllers(kube: UseKube, signal: AbortSignal): Promise<read
 
 const notServed = defineFault<undefined>('agent/deployments-not-served', {
   kind: 'environment',
-  title: () => 'Kubernetes does not tell of its Deployments yet',
-  state: () => 'Flux and LINSTOR are as they were.',
-  remedy: () => 'Wait for its API server, then run the same command again.',
+  title: () => 'The Kubernetes API does not serve Deployments yet',
+  state: () => 'Flux and LINSTOR are unchanged.',
+  remedy: () => 'Wait for the API server, then run the same command again.',
 });
 
 const replicasOf = (deployment: KubeObject) => Number(dig(deployment, 'spec', 'replicas') ?? 1);
 const heldOf = ({ metadata }: KubeObject) => metadata.annotations?.[mark];
 const namesOf = (all: readonly KubeObject[]) => all.map(({ metadata }) => metadata.name).join(', ');
 
-/** A merge patch, in which `null` takes the mark away. */
+/** Builds a merge patch, in which `null` removes the annotation. */
 const scaled = ({ metadata: { name, namespace } }: KubeObject, replicas: number, held: string | null) =>
   ({
     apiVersion: 'apps/v1',

@@ -8,20 +8,20 @@ import type { TalosClient } from '../../../../talos/index.ts';
 const volumesDiffer = defineFault<{ differences: readonly string[] }>('agent/volumes-differ', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ differences }) => `LINSTOR may not know what is on the disks: ${differences.join('; ')}`,
+  title: ({ differences }) => `The restored LINSTOR state may not match the disks: ${differences.join('; ')}`,
   state: () =>
-    'etcd and Kubernetes live. Flux and LINSTOR are held still: no volume is made, attached or deleted, and those in use go on.',
+    'etcd and Kubernetes are running. Flux and LINSTOR are paused, so no volume is created, attached or deleted. Volumes in use keep working.',
   remedy: () =>
-    'Save the data of volumes that are not in the backup: their claims will get new, empty ones. Then run rackwright recover --override volumes-compared=REASON.',
+    'Save the data of volumes that are not in the backup: their PVCs will get new, empty volumes. Then run rackwright recover --override volumes-compared=REASON.',
 });
 
-/** What LINSTOR knows after a restore is what is on the disks of these machines. */
+/** Checks that the volumes in the restored LINSTOR state match those on the machines' disks. */
 export const volumesGate = (
   { kube, talos }: Pick<ClusterAccess, 'kube' | 'talos'>,
   machines: () => readonly MachineSpec[],
 ): Gate => ({
   id: 'volumes-compared',
-  title: 'LINSTOR knows the volumes that are on the disks, and no others',
+  title: 'The volumes in LINSTOR match those on the disks',
   async check(_found, signal) {
     const known = await kube((client) => readKnownVolumes(client, signal));
     const unread: string[] = [];
@@ -30,7 +30,7 @@ export const volumesGate = (
         const names = await talos(entry, (client) => listDevices(client, signal)).catch((thrown: unknown) => {
           const { message } = faultFrom(thrown);
           if (known !== undefined && !message.includes('no such file'))
-            unread.push(`${entry.name} does not say what it has (${message})`);
+            unread.push(`cannot list the volumes on ${entry.name} (${message})`);
           return [];
         });
         return [entry.name, names] as const;

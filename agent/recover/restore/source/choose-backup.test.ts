@@ -19,7 +19,7 @@ function snapshotAt(revision: number): Readable {
   return Readable.from([database, createHash('sha256').update(database).digest()]);
 }
 
-it('looks behind any number of backups that a wrong clock has named after a time to come', async () => {
+it('looks past any number of future-dated backups', async () => {
   const folder = await mkdtemp(`${tmpdir()}/rackwright-choose-`);
   onTestFinished(() => rm(folder, { recursive: true }));
   const [clock, identity] = [new VirtualClock(), await createSealIdentity()];

@@ -4,14 +4,15 @@ import type { Clock } from '../../../../core/ports.ts';
 import { findBackups, isMisdated, type StoredBackup } from '../../../etcd/backup/list-backups.ts';
 import { type BackupPorts, readBackup } from '../../../etcd/backup/read-backup.ts';
 
-/** A backup that was read whole just now. */
+/** A backup that was just verified. */
 export interface WholeBackup extends StoredBackup {
   readonly content: EtcdSnapshot;
 }
 
 /**
- * The backup that knows most, `undefined` when none can be read. A member that was cut off may know less than the backup before its
- * own, however often it gave one: so the newest are compared until there is one revision more than there are `members`.
+ * Returns the backup with the highest revision, or `undefined` if none is readable. A partitioned member's snapshots
+ * can be behind an earlier backup, however many it provided. Backups are therefore read, newest first, until there is
+ * one more distinct revision than there are `members`.
  */
 export async function chooseBackup(
   { members, ...of }: Parameters<typeof findBackups>[0] & { readonly members: number },

@@ -10,7 +10,7 @@ import { createSealIdentity } from '../../../../talos/index.ts';
 import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
 import { findSource } from './find-source.ts';
 
-it('keeps what a corrupt survivor has, and restores only from a sound one', async () => {
+it("saves a corrupt survivor's data, but restores only from an intact one", async () => {
   const stateDirectory = await mkdtemp(`${tmpdir()}/rackwright-source-`);
   onTestFinished(() => rm(stateDirectory, { recursive: true }));
   const identityPath = `${stateDirectory}/identity`;

@@ -12,15 +12,15 @@ import { keepSurvivorData } from './keep-survivor-data.ts';
 const noBackup = defineFault<{ folder: string }>('agent/no-whole-backup', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ folder }) => `No member of etcd gives a snapshot, and there is no whole backup in ${folder}`,
-  state: () => 'Nothing was changed. The data of etcd are on the disks of the control planes as they were.',
+  title: ({ folder }) => `No etcd member can provide a snapshot, and ${folder} has no intact backup`,
+  state: () => "Nothing was changed. The etcd data on the control planes' disks is untouched.",
   remedy: ({ folder }) =>
-    `Bring an old control plane back: that loses nothing. Or copy a backup from elsewhere into ${folder} (rackwright backup fetch).`,
+    `Bring an old control plane back, which loses no data. Or copy a backup into ${folder} (rackwright backup fetch).`,
 });
 
 /**
- * The backup that etcd is to begin with, after the data of these survivors were kept: nobody has to be asked for that, and there is no
- * restore without. A dry run keeps nothing, and may find none. Fault `agent/no-whole-backup`.
+ * Saves the survivors' etcd data as backups, then chooses the backup to restore from. Saving needs no approval and is
+ * never skipped before a restore. A dry run saves nothing and may find no backup. Fault `agent/no-whole-backup`.
  */
 export async function findSource(
   { options, ports, cluster }: OpenRack,
@@ -41,7 +41,7 @@ export async function findSource(
   for (const entry of readOnly ? [] : survivors) {
     const path = await cluster
       .talos(entry, async (client) => {
-        // Its revision may be the highest: it is kept where no backup is looked for.
+        // A corrupt member may have the highest revision, so save its data where it cannot be chosen as a backup.
         const into = (await isCorrupt(client, stop)) ? `${folder}/corrupt` : folder;
         await ports.files.makeDirectory(into, 0o700);
         return keepSurvivorData(
@@ -53,10 +53,10 @@ export async function findSource(
       .catch((thrown: unknown) => {
         const { code, message } = faultFrom(thrown);
         if (code !== 'cluster/etcd-snapshot-damaged' && !message.includes('member/snap/db: no such file')) throw thrown;
-        emit({ type: 'plan.doubted', reason: `What ${entry.name} has of etcd cannot be kept: ${message}.` });
+        emit({ type: 'plan.doubted', reason: `Cannot save the etcd data of ${entry.name}: ${message}.` });
         return undefined;
       });
-    if (path !== undefined) emit({ type: 'file.written', path, what: `is what ${entry.name} has of etcd` });
+    if (path !== undefined) emit({ type: 'file.written', path, what: `etcd data of ${entry.name}` });
   }
   const members = spec.machines.filter(({ role }) => role === 'controlplane').length;
   const backup = await chooseBackup({ rack: spec.name, folder, members }, identities, ports);

@@ -6,8 +6,9 @@ import { keepSnapshot, type SnapshotPlace } from '../../../etcd/backup/keep-snap
 type Survivor = Pick<TalosClient, 'etcdStatus' | 'etcdSnapshot' | 'listFiles' | 'readFile'>;
 
 /**
- * What one control plane still has of etcd, as a backup; its path, `undefined` when it has nothing. An etcd that was started without a
- * majority, as after a power cut, answers nobody: then its file is copied, to which nothing is written. Fault `cluster/etcd-snapshot-damaged`.
+ * Saves a control plane's remaining etcd data as a backup and returns the path, or `undefined` if it has none. An etcd
+ * that started without quorum, as after a power cut, serves no requests; its database file is then copied, which is
+ * safe because nothing writes to it. Fault `cluster/etcd-snapshot-damaged`.
  */
 export async function keepSurvivorData(
   { machine, client }: { readonly machine: string; readonly client: Survivor },
@@ -22,7 +23,7 @@ export async function keepSurvivorData(
   if (kind === 'member') return keep(client.etcdSnapshot({ signal }));
   const file = await ports.largeFiles.scratch(folder, client.readFile('/var/lib/etcd/member/snap/db', { signal }));
   try {
-    return await keep(snapshotOfDatabase(file, `The file of etcd on ${machine}`));
+    return await keep(snapshotOfDatabase(file, `The etcd database file on ${machine}`));
   } finally {
     await file.close();
   }

@@ -1,17 +1,21 @@
+import { plural } from '../../../../core/values/plural.ts';
 import { parseTimestamp } from '../../../../core/values/timestamp.ts';
 import type { WholeBackup } from './choose-backup.ts';
 
-/** Which span of time a restore gives up, in words. A snapshot of this minute may be that of a member that was off for a week. */
+/**
+ * Describes the period of changes that a restore loses. A snapshot taken just now may come from a member that was off
+ * for a week.
+ */
 export function whatIsLost(backup: WholeBackup | undefined, now: number): string {
   if (backup === undefined)
-    return 'There is no backup yet. A run that is no dry run begins with a snapshot of whoever still answers.';
+    return 'There is no backup yet. A real run starts by taking a snapshot from each member that is still reachable.';
   const { takenAt, path, content } = backup;
   const until = content.knowsUntil ?? takenAt;
   const count = Math.max(0, Math.round((now - (parseTimestamp(until) ?? now)) / 60_000));
-  const span = count < 120 ? `${count} minutes` : `${Math.round(count / 60)} hours`;
-  const more = content.knowsUntil === undefined ? ', and what the member that gave it had missed before' : '';
+  const span = count < 120 ? plural(count, 'minute') : `${Math.round(count / 60)} hours`;
+  const more = content.knowsUntil === undefined ? ', and any that the source member had missed before then' : '';
   return (
-    `The backup that knows most is of ${takenAt}, revision ${content.revision} (${path}). ` +
-    `Lost is all that the cluster was told after ${until}, ${span} ago${more}: objects, and where LINSTOR has put its volumes.`
+    `The most complete backup was taken at ${takenAt}, revision ${content.revision} (${path}). ` +
+    `All changes after ${until} (${span} ago)${more} will be lost: Kubernetes objects and LINSTOR's volume placement.`
   );
 }
