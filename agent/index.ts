@@ -1,4 +1,4 @@
-/** The agent room: keeps a cluster that runs. */
+/** Public API of `agent/`: day-2 operations on a running cluster. */
 
 export { driftLines } from './daemon/drift-lines.ts';
 export { runAgent } from './daemon/run-agent.ts';

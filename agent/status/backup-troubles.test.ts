@@ -27,13 +27,13 @@ function computer() {
   return { ports: ports as never, troubles };
 }
 
-it('a drill that has failed is a trouble', async () => {
+it('reports a failed restore test', async () => {
   const { ports, troubles } = computer();
   await expect(drillRestore({ ...place, identities: [] }, ports)).rejects.toThrow('it is damaged');
   expect(await troubles()).toEqual([expect.stringMatching(/^backup-drill-failed .*it is damaged/)]);
 });
 
-it('a copy that has failed is a trouble until the next backup lacks none', async () => {
+it('reports a failed upload until a later one succeeds', async () => {
   const { ports, troubles } = computer();
   const backup = { path: '/backups/a', from: { isHealthy: false } } as never;
   const settle = (openBucket: () => Promise<undefined>) =>

@@ -1,6 +1,7 @@
+import { plural } from '../../core/values/plural.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 
-/** A drill says something of the backups of today for so long. */
+/** How long a successful restore test counts as current. */
 const drillHoldsDays = 30;
 
 const failed = (chore: 'drill' | 'copy', what: string, command: string): TroubleKind => ({
@@ -9,26 +10,27 @@ const failed = (chore: 'drill' | 'copy', what: string, command: string): Trouble
   severity: 'warning',
   find({ backups }, { rackwright }) {
     const why = backups?.failures?.[chore];
-    return why === undefined ? [] : [{ says: `${what} has failed: ${why}.`, next: rackwright(command) }];
+    return why === undefined ? [] : [{ says: `${what} failed: ${why}.`, next: rackwright(command) }];
   },
 });
 
-/** What can be wrong with the backups of etcd on this computer. */
+/** Status rules for the etcd backups on this computer. */
 export const backupTroubles: readonly TroubleKind[] = [
-  failed('drill', 'The last drill of a restore', 'drill etcd-restore'),
-  failed('copy', 'The last copy of a backup into the bucket', 'backup etcd'),
+  failed('drill', 'The last restore test', 'drill etcd-restore'),
+  failed('copy', 'The last backup upload to the bucket', 'backup etcd'),
   {
     kind: 'backup-late',
     part: 'backups',
     severity: 'warning',
     find({ backups }, { rackwright }) {
       const { everyHours, ageHours } = backups ?? {};
-      // One may be under way, or wait until somebody is done with the rack.
+      // Allow two intervals: a backup may be in progress, or waiting for another command to release the rack.
       if (everyHours === undefined || (ageHours ?? Number.POSITIVE_INFINITY) <= 2 * everyHours) return [];
-      const since = ageHours === undefined ? 'there is none' : `the newest one is ${Math.round(ageHours)} hours old`;
+      const since =
+        ageHours === undefined ? 'there is none' : `the newest is ${plural(Math.round(ageHours), 'hour')} old`;
       return [
         {
-          says: `The rack file wants a backup of etcd every ${everyHours} hours, and ${since}.`,
+          says: `An etcd backup is scheduled every ${plural(everyHours, 'hour')}, but ${since}.`,
           next: rackwright('backup etcd'),
         },
       ];
@@ -41,7 +43,7 @@ export const backupTroubles: readonly TroubleKind[] = [
     find: ({ backups }, { rackwright }) =>
       backups === undefined || backups.everyHours !== undefined || backups.ageHours !== undefined
         ? []
-        : [{ says: 'There is no backup of etcd on this computer.', next: rackwright('backup etcd') }],
+        : [{ says: 'There is no etcd backup on this computer.', next: rackwright('backup etcd') }],
   },
   {
     kind: 'backup-untried',
@@ -52,7 +54,7 @@ export const backupTroubles: readonly TroubleKind[] = [
       const { drill } = backups;
       if (drill !== undefined && drill.ageDays <= drillHoldsDays) return [];
       const since = drill === undefined ? '' : ` since ${drill.date}`;
-      return [{ says: `No backup was tried${since}.`, next: rackwright('drill etcd-restore') }];
+      return [{ says: `No restore test has been run${since}.`, next: rackwright('drill etcd-restore') }];
     },
   },
 ];

@@ -22,18 +22,19 @@ export interface StatusJob {
   readonly secrets: ClusterSecrets;
   readonly accessFiles: AccessFiles;
   readonly journalPath: string;
-  /** For the commands that go on. */
+  /** File paths for the suggested next commands. */
   readonly typed: TypedFiles;
-  /** The process that works on the rack now. */
+  /** Returns the PID of the process that is working on the rack, if any. */
   readonly writerOf: () => Promise<number | undefined>;
 }
 
-/** As `rackwright certs` warns. */
+/** The same threshold as `rackwright certs`. */
 const warnDays = 30;
 
 /**
- * The whole cluster, the worst first, within 5 s also when nobody answers. Takes no lock and writes nothing, so it works beside
- * whoever changes the cluster. Faults: `installer/no-secrets`, and those of keys that cannot be opened.
+ * Returns the status of the whole cluster, most severe first, within 5 s even if nothing responds. Takes no lock and
+ * writes nothing, so it can run alongside an operation. Faults: `installer/no-secrets`, and those of decrypting
+ * secrets.
  */
 export async function checkStatus(
   { spec, secrets, accessFiles, journalPath, typed, writerOf }: StatusJob,
@@ -53,7 +54,7 @@ export async function checkStatus(
     { cluster: spec.name, endpoint, hours: 1 },
     ports,
   );
-  // The file beside the rack file may be gone, or out of date: the keys are enough.
+  // Use a temporary kubeconfig issued from the secrets: the one next to the rack file may be missing or expired.
   const cluster = clusterAccess({ spec, secrets, accessFiles, files: { readText: async () => kubeconfig } });
   const memory = await recallFacts(journalPath, spec, ports);
   const [answers, keys, backups, workingPid] = await Promise.all([
@@ -77,7 +78,7 @@ export async function checkStatus(
   );
 }
 
-/** A file that cannot be read is one trouble among others. */
+/** Checks the certificates. An unreadable file becomes a reported problem instead of failing the command. */
 async function readCertificates(
   ...job: Parameters<typeof checkCertificates>
 ): Promise<Pick<ClusterFacts, 'certificates' | 'keyProblems'>> {

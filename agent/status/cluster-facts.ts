@@ -6,62 +6,68 @@ import type { RemovedMachine } from '../../rack/memory/removed-machines.ts';
 import type { EtcdMember, MachineStage } from '../../talos/index.ts';
 import type { StorageLine } from '../storage/storage-report.ts';
 
-/** All that `rackwright status` knows of a cluster: what was answered before the deadline, and what is remembered. */
+/**
+ * Everything `rackwright status` knows about a cluster: the responses that arrived before the deadline, and the
+ * recorded state.
+ */
 export interface ClusterFacts {
-  /** What the rack file wants. */
+  /** The version in the rack file. */
   readonly talosVersion: string;
   readonly machines: readonly MachineFacts[];
   readonly kubernetes: KubernetesFacts | Silence;
-  /** Absent where there is no LINSTOR. */
+  /** Absent if LINSTOR is not installed. */
   readonly storage?: readonly StorageLine[] | Silence;
   readonly certificates: readonly Pick<CertificateFinding, 'name' | 'daysLeft' | 'verdict'>[];
-  /** What cannot be read of certificates and keys, or would make machines refuse them. */
+  /** Certificates and keys that are unreadable, or that the machines would reject. */
   readonly keyProblems: readonly Pick<FaultView, 'title'>[];
-  /** The authority whose rotation is not finished, as it is typed. */
+  /** The CA with an unfinished rotation, as named on the command line. */
   readonly rotating?: string | undefined;
   readonly memory: MemoryFacts | Silence;
-  /** Absent when nobody looked. */
+  /** Absent if backups were not checked. */
   readonly backups?: BackupFacts;
-  /** The process that works on this rack now. */
+  /** The process that is currently working on this rack. */
   readonly workingPid?: number;
 }
 
 export interface BackupFacts {
-  /** Since the newest one was taken; absent when there is none. */
+  /** Age of the newest backup. Absent if there is none. */
   readonly ageHours?: number;
-  /** How often the rack file wants one; absent when it does not speak of backups. */
+  /** The backup interval in the rack file. Absent if it has no backups section. */
   readonly everyHours?: number;
-  /** Why the last drill, and the last copy into the bucket, have failed. */
+  /** The errors of the last restore test and the last bucket upload, if they failed. */
   readonly failures?: { readonly drill?: string | undefined; readonly copy?: string | undefined };
-  /** The last one that was proven to restore: by an etcd, or else only read whole. */
+  /** The last successful restore test. `by` is the etcd that was used, and is absent if the file was only verified. */
   readonly drill?: { readonly date: string; readonly ageDays: number; readonly by?: string | undefined };
 }
 
-/** Nobody answered, or not in time: why, in words. */
+/** A query that failed or timed out, with the reason. */
 export interface Silence {
   readonly silence: string;
-  /** It is a whole sentence, of more than silence: such as that a machine is of another cluster. */
+  /** The reason is a full sentence about a specific cause, such as that the machine belongs to another cluster. */
   readonly isExplained?: true;
-  /** Somebody is there, and one side does not believe the certificate of the other. */
+  /** A host responded, but one side rejected the other's certificate. */
   readonly isOfKeys?: true;
 }
 
 export interface MachineFacts extends Pick<MachineSpec, 'name' | 'role' | 'address'> {
-  /** In the stage `maintenance` it waits for a config, and has no version to compare. */
+  /** In stage `maintenance` the machine is waiting for a config and has no version to compare. */
   readonly talos: MachineStage | Silence;
-  /** Of whoever answers there with our keys; asked only where a removed machine may. */
+  /**
+   * MAC addresses of the host that accepts the cluster's credentials at this address. Read only where a removed machine
+   * might respond.
+   */
   readonly macs?: readonly string[];
-  /** What the member of etcd on this control plane says; workers have none. */
+  /** The status of this control plane's etcd member. Absent for workers. */
   readonly etcd?: EtcdVoice | Silence;
 }
 
-/** One member's own view. */
+/** One etcd member's own view of the cluster. */
 export interface EtcdVoice {
   readonly id: bigint;
   readonly hasLeader: boolean;
-  /** In the words of etcd, alarms too. */
+  /** Errors and alarms, as etcd words them. */
   readonly errors: readonly string[];
-  /** Who is a member, as a member with a leader knows it; without one nobody tells. */
+  /** The member list. Only available from a member that has a leader. */
   readonly members?: readonly Pick<EtcdMember, 'id' | 'hostname' | 'isLearner'>[];
 }
 
@@ -72,43 +78,45 @@ export interface KubernetesFacts {
 
 export interface NodeFacts {
   readonly name: string;
-  /** Why no pods can run on it, in words; absent when it is Ready. */
+  /** Why the node cannot run pods. Absent if it is Ready. */
   readonly problem?: string;
   readonly isCordoned: boolean;
-  /** Of the board whose kubelet has reported last under this name. */
+  /** System UUID of the machine whose kubelet last reported under this name. */
   readonly uuid?: string | undefined;
-  /** Somebody has said that its machine is off: its pods and volumes have moved. */
+  /** The node has the out-of-service taint: it was declared off, and its pods and volumes have moved. */
   readonly isOutOfService?: boolean;
 }
 
 export interface MemoryFacts {
-  /** The first install has not come to etcd yet: there is no cluster that could be well. */
+  /** The first install has not bootstrapped etcd yet, so there is no cluster to check. */
   readonly isInstalling: boolean;
-  /** Machines that were installed from here. */
+  /** Machines that were installed from this computer. */
   readonly installed: ReadonlySet<string>;
-  /** By name, with the reason. */
+  /** Maps machine name to reason. */
   readonly frozen: ReadonlyMap<string, string>;
   readonly removed: readonly Pick<RemovedMachine, 'name' | 'macs' | 'at' | 'isReplaced'>[];
-  /** A restore of etcd has not released Flux and LINSTOR yet. */
+  /** An etcd restore has not resumed Flux and LINSTOR yet. */
   readonly isRestoring?: boolean;
-  /** Why runs begin nothing new. */
+  /** The reason why operations are paused. */
   readonly paused?: string;
-  /** By name, with the reason. */
+  /** Maps machine name to reason. */
   readonly locked: ReadonlyMap<string, string>;
-  /** Steps that were begun, and nobody has seen how they ended. */
+  /** Steps that started and whose outcome is unknown. */
   readonly unfinished: readonly UnfinishedStep[];
 }
 
 export interface UnfinishedStep {
   readonly id: string;
-  /** The command line that began it, without what it was allowed; absent in a journal that was compacted since. */
+  /**
+   * The command line that started the step, without its approval flags. Absent if the journal has been compacted since.
+   */
   readonly command?: string;
 }
 
 export const isSilent = (one: object): one is Silence => 'silence' in one;
-/** What was told; `undefined` for silence. */
+/** Returns the response, or `undefined` if there was none. */
 export const told = <Facts extends object>(one: Facts | Silence | undefined): Facts | undefined =>
   one === undefined || isSilent(one) ? undefined : one;
-/** Nobody answers: what is wrong is not with one machine, nor with etcd. */
+/** Whether no machine is reachable, in which case the cause is not a single machine or etcd. */
 export const isRackSilent = (machines: ClusterFacts['machines']): boolean =>
   machines.length > 1 && machines.every(({ talos }) => isSilent(talos) && talos.isExplained !== true);

@@ -1,25 +1,25 @@
 import { type ClusterFacts, type EtcdVoice, type MachineFacts, told } from './cluster-facts.ts';
 
-/** etcd as a whole, put together from what each member says alone. */
+/** The state of the etcd cluster, combined from each member's own view. */
 export interface EtcdMembership {
-  /** Who votes, or is to: as a member lists them, else the control planes of the rack file. */
+  /** Voters and learners as a member lists them, or else the control planes in the rack file. */
   readonly members: readonly EtcdSeat[];
-  /** Votes that a change needs. */
+  /** The quorum: the number of votes needed for a write. */
   readonly majority: number;
-  /** Members that answer and know a leader, without learners. */
+  /** The number of reachable voters that have a leader. */
   readonly voting: number;
-  /** A member that answers knows a leader: a majority agreed on it. */
+  /** Some reachable member has a leader, which a quorum must have elected. */
   readonly hasLeader: boolean;
 }
 
 export interface EtcdSeat {
-  /** Absent where nobody lists the members. */
+  /** Absent if no member list is available. */
   readonly id?: bigint;
   readonly name: string;
   readonly isLearner: boolean;
-  /** Its machine in the rack file. */
+  /** The member's machine in the rack file. */
   readonly machine?: MachineFacts;
-  /** Absent when it does not answer. */
+  /** Absent if the member is unreachable. */
   readonly voice?: EtcdVoice;
 }
 
@@ -32,13 +32,13 @@ export function etcdMembership({ machines }: Pick<ClusterFacts, 'machines'>): Et
   const voices = seats.flatMap(({ voice }) => voice ?? []);
   const list = voices.find((one) => one.members !== undefined)?.members;
   const members = list?.map(({ id, hostname, isLearner }): EtcdSeat => {
-    // By its id: a name may be that of a dead member and of a living one.
+    // Match by ID: a dead member and a live one may have the same name.
     const own = seats.find(({ voice }) => voice?.id === id);
     const named = seats.find(({ name }) => name === hostname)?.machine;
     if (own !== undefined) return { ...own, id, isLearner };
     return {
       id,
-      name: hostname || 'a member without a name',
+      name: hostname || 'an unnamed member',
       isLearner,
       ...(named === undefined ? {} : { machine: named }),
     };

@@ -1,10 +1,11 @@
+import { plural } from '../../core/values/plural.ts';
 import { isRackSilent, type MachineFacts, told } from './cluster-facts.ts';
 import { type EtcdSeat, etcdMembership } from './etcd-membership.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 
 /**
- * What can be wrong with etcd. Nothing here asks for what only a majority can answer: a real member without one is silent on
- * that for 14 s, and says at once that it knows no leader.
+ * Status rules for etcd. None relies on a request that needs quorum: without quorum a real member hangs on those for 14
+ * s, but reports immediately that it has no leader.
  */
 export const etcdTroubles: readonly TroubleKind[] = [
   {
@@ -16,7 +17,7 @@ export const etcdTroubles: readonly TroubleKind[] = [
       const [first] = controlPlanes;
       if (first === undefined || isRackSilent(machines) || controlPlanes.some(({ etcd }) => told(etcd) !== undefined))
         return [];
-      const says = `No member of etcd answers (${namesOf(controlPlanes)}): whether it has its majority is not known.`;
+      const says = `No etcd member is reachable (${namesOf(controlPlanes)}): quorum is unknown.`;
       return [{ says, next: rackwright(`describe machine ${first.name}`) }];
     },
   },
@@ -31,8 +32,8 @@ export const etcdTroubles: readonly TroubleKind[] = [
       if (hasLeader || answering.length === 0 || answering.length >= majority) return [];
       const away = voters.filter(({ voice }) => voice === undefined);
       const says =
-        `etcd has lost its majority: ${answering.length} of ${voters.length} members answers, ${majority} have to. Nothing in the ` +
-        `cluster can change until ${majority - answering.length} of ${namesOf(away)} is back.`;
+        `etcd quorum lost: ${answering.length}/${voters.length} members reachable, ${majority} required. Nothing in the ` +
+        `cluster can change without at least ${majority - answering.length} of ${namesOf(away)}.`;
       return [{ says, next: rackwright('recover', '--dry-run') }];
     },
   },
@@ -45,7 +46,7 @@ export const etcdTroubles: readonly TroubleKind[] = [
       const answering = members.filter(({ isLearner, voice }) => !isLearner && voice !== undefined);
       const [first] = answering;
       if (hasLeader || first?.machine === undefined || answering.length < majority) return [];
-      const says = `etcd has no leader, although ${answering.length} members answer: they are choosing one, or do not reach each other.`;
+      const says = `etcd has no leader with ${plural(answering.length, 'member')} reachable: an election is in progress, or the members cannot reach each other.`;
       return [{ says, next: talosctl(first.machine.address, 'logs etcd') }];
     },
   },
@@ -55,7 +56,7 @@ export const etcdTroubles: readonly TroubleKind[] = [
     severity: 'critical',
     find: (facts, { talosctl }) =>
       etcdMembership(facts).members.flatMap(({ name, machine, voice }) => {
-        // That there is no leader has a row of its own.
+        // A missing leader has its own rule.
         const errors = voice?.errors.filter((error) => !error.includes('no leader')) ?? [];
         if (errors.length === 0 || machine === undefined) return [];
         return [
@@ -74,7 +75,7 @@ export const etcdTroubles: readonly TroubleKind[] = [
       return members
         .filter(({ voice }) => voice?.hasLeader !== true)
         .map(({ name, machine, voice }) => {
-          const says = `${name} takes no part in etcd${voice === undefined ? '' : ': it reaches no other member'}; ${rest}.`;
+          const says = `${name} is not participating in etcd${voice === undefined ? '' : ': it cannot reach the other members'}; ${rest}.`;
           if (machine === undefined) return { says, next: talosctl(addressOfAny(members), 'etcd members') };
           const isThere = told(machine.talos) !== undefined;
           const next = isThere
@@ -98,7 +99,7 @@ export const etcdTroubles: readonly TroubleKind[] = [
           !members.some((seat) => seat.machine?.name === name),
       );
       return left.map(({ name, address }) => ({
-        says: `${name} is a control plane, and no member of etcd.`,
+        says: `${name} is a control plane, but not an etcd member.`,
         next: talosctl(address, 'service etcd'),
       }));
     },
@@ -112,17 +113,20 @@ export const etcdTroubles: readonly TroubleKind[] = [
       return members
         .filter(({ isLearner, voice }) => isLearner && voice !== undefined)
         .map(({ name }) => ({
-          says: `${name} is still joining etcd, and has no vote yet.`,
+          says: `${name} is an etcd learner and does not vote yet.`,
           next: talosctl(addressOfAny(members), 'etcd members'),
         }));
     },
   },
 ];
 
-/** `spare`: voters that are heard beyond a majority. With fewer than that heard, who knows a leader may not have missed it yet. */
+/**
+ * Describes the remaining fault tolerance. `spare` is the number of reachable voters beyond quorum. If it is negative,
+ * a member that still reports a leader may not have noticed the loss yet.
+ */
 function restOf(spare: number): string {
-  if (spare > 0) return `${spare} more may fail`;
-  return spare === 0 ? 'if one more fails, the cluster stands still' : 'whether a majority is left shows in a moment';
+  if (spare > 0) return `etcd tolerates ${plural(spare, 'more failure')}`;
+  return spare === 0 ? 'one more failure loses quorum' : 'quorum may already be lost';
 }
 
 const addressOfAny = (members: readonly EtcdSeat[]): string =>

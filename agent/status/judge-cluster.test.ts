@@ -28,10 +28,10 @@ const troubles = (change: Partial<ClusterFacts>) =>
     .map(({ kind, says, next: command = '' }) => [kind, says, command].join(' | '));
 
 const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
-  ['LINSTOR is silent', { storage: silent }, /^storage-silent \| .*nobody answers/],
-  ['LINSTOR knows nothing', { storage: [] }, /^storage-silent \| .*knows no node/],
+  ['LINSTOR is unreachable', { storage: silent }, /^storage-silent \| .*no response/],
+  ['LINSTOR has no nodes', { storage: [] }, /^storage-silent \| .*lists no nodes/],
   [
-    'a volume is not whole',
+    'a volume is degraded',
     {
       storage: ['cp-1', 'cp-2'].map((node) => ({
         kind: 'volume',
@@ -41,29 +41,29 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
         troubles: ['cp-2 is Outdated'],
       })),
     },
-    /^storage-unwell \| The volume pvc-a: cp-2 is Outdated. \| rackwright storage status/,
+    /^storage-unwell \| LINSTOR volume pvc-a: cp-2 is Outdated. \| rackwright storage status/,
   ],
-  ['a restore is not finished', { memory: { ...memory, isRestoring: true } }, /^restore-unfinished/],
-  ['all control planes are silent', { machines: machines(off, off, off) }, /^etcd-silent \| .*cp-1, cp-2, cp-3/],
+  ['a restore is unfinished', { memory: { ...memory, isRestoring: true } }, /^restore-unfinished/],
+  ['all control planes are unreachable', { machines: machines(off, off, off) }, /^etcd-silent \| .*cp-1, cp-2, cp-3/],
   [
-    'nobody answers at all',
+    'no machine is reachable',
     { machines: machines().map((one) => ({ ...one, ...off })), kubernetes: silent },
-    /^rack-silent \| None of the 4 machines/,
+    /^rack-silent \| All 4 machines are unreachable/,
   ],
   [
-    'all members answer and none leads',
+    'all members are reachable but there is no leader',
     { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) },
-    /^etcd-leaderless \| .*although 3 members answer/,
+    /^etcd-leaderless \| .*with 3 members reachable/,
   ],
   [
     'one control plane is dead',
     { machines: machines({}, {}, off) },
-    /^etcd-member-away \| cp-3 takes no part in etcd; if one more fails, the cluster stands still. \| rackwright reset cp-3 lab.yaml --dead --dry-run/,
+    /^etcd-member-away \| cp-3 is not participating in etcd; one more failure loses quorum. \| rackwright reset cp-3 lab.yaml --dead --dry-run/,
   ],
   [
-    'a member is cut off from the others',
+    'a member is partitioned from the others',
     { machines: machines({}, {}, { etcd: leaderless(3) }) },
-    /^etcd-member-away \| cp-3 .* reaches no other member.* service etcd$/,
+    /^etcd-member-away \| cp-3 .* cannot reach the other members.* service etcd$/,
   ],
   [
     'etcd is full',
@@ -80,7 +80,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     /^etcd-not-a-member \| cp-3/,
   ],
   [
-    'a member has no vote yet',
+    'a member is still a learner',
     {
       machines: machines(
         ...[1, 2, 3].map((id) => ({
@@ -91,9 +91,9 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     /^etcd-learner \| cp-3/,
   ],
   [
-    'a worker is silent to us alone',
+    'a worker is unreachable only from this computer',
     { machines: [...machines().slice(0, 3), { ...worker, talos: silent }] },
-    /^machine-silent \| .* Kubernetes has heard it .* \| rackwright describe machine node-1 lab.yaml$/,
+    /^machine-silent \| .* reported to Kubernetes .* \| rackwright describe machine node-1 lab.yaml$/,
   ],
   [
     'a worker is dead',
@@ -101,7 +101,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
       machines: [...machines().slice(0, 3), { ...worker, talos: silent }],
       kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'no word' }) },
     },
-    /^machine-silent \| node-1 cannot be asked: nobody answers.* \| rackwright reset node-1 lab.yaml --dead --dry-run$/,
+    /^machine-silent \| node-1 is unreachable: no response.* \| rackwright reset node-1 lab.yaml --dead --dry-run$/,
   ],
   [
     'a machine was never installed',
@@ -119,7 +119,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     /^machine-lost-config \| node-1/,
   ],
   [
-    'a machine boots',
+    'a machine is booting',
     {
       machines: [
         ...machines().slice(0, 3),
@@ -129,10 +129,10 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
         },
       ],
     },
-    /^machine-not-ready \| node-1 is booting, and not ready: time: not in sync/,
+    /^machine-not-ready \| node-1 is booting and not ready: time: not in sync/,
   ],
   [
-    'a machine runs another Talos',
+    'a machine runs another Talos version',
     {
       talosVersion: 'v1.14.0',
       machines: machines().map((one) => ({
@@ -147,7 +147,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     { memory: { ...memory, frozen: new Map([['node-1', 'it boots again and again']]) } },
     /^machine-frozen \| .*again and again/,
   ],
-  ['Kubernetes is silent', { kubernetes: silent }, /^kubernetes-silent \| .* -n 10.0.0.1 containers -k$/],
+  ['Kubernetes is unreachable', { kubernetes: silent }, /^kubernetes-silent \| .* -n 10.0.0.1 containers -k$/],
   [
     'a node is not Ready',
     { kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'Node node-1: no' }) } },
@@ -155,69 +155,65 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   ],
   ['a node is missing', { kubernetes: { flux, nodes: nodes.slice(0, 3) } }, /^node-missing \| node-1/],
   [
-    'a node is of no machine',
+    'a node is not in the rack file',
     { kubernetes: { flux, nodes: [...nodes, { name: 'old', isCordoned: false }] } },
-    /^node-unknown \| .* old,/,
+    /^node-unknown \| Node old /,
   ],
   [
     'a node is cordoned',
     { kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: true }) } },
     /^node-cordoned \| .*uncordon node-1$/,
   ],
-  ['Flux is not there', { kubernetes: { nodes, flux: { kind: 'absent', reason: 'no source' } } }, /^flux-absent/],
+  ['Flux is absent', { kubernetes: { nodes, flux: { kind: 'absent', reason: 'no source' } } }, /^flux-absent/],
   ['Flux has failed', { kubernetes: { nodes, flux: { kind: 'failed', reason: 'no such host' } } }, /^flux-failed/],
   [
-    'a certificate has ended',
+    'a certificate has expired',
     { certificates: [{ name: 'client', daysLeft: -2, verdict: 'expired' }] },
-    /^certificate-expired \| A certificate ended 2 days ago/,
+    /^certificate-expired \| A certificate expired 2 days ago/,
   ],
   [
-    'a certificate ends soon',
+    'a certificate expires soon',
     { certificates: [{ name: 'client', daysLeft: 8, verdict: 'ends-soon' }] },
     /^certificate-ends-soon \| .* 8 days .* \| rackwright certs lab.yaml$/,
   ],
   [
-    'a certificate ends this week',
+    'a certificate expires this week',
     { certificates: [{ name: 'client', daysLeft: 7, verdict: 'ends-soon' }] },
     /^certificate-ends-now \| .* 7 days/,
   ],
   [
-    'the rack file wants backups, and the last one is old',
+    'backups are scheduled and the last one is old',
     { backups: { everyHours: 6, ageHours: 13 } },
     /^backup-late \| .* every 6 hours, .* 13 hours old. \| rackwright backup etcd lab.yaml$/,
   ],
-  [
-    'the rack file wants backups, and there is none',
-    { backups: { everyHours: 6 } },
-    /^backup-late \| .* there is none/,
-  ],
-  ['keys do not fit', { keyProblems: [{ title: 'They are of another cluster' }] }, /^keys-refused/],
+  ['backups are scheduled and there is none', { backups: { everyHours: 6 } }, /^backup-late \| .* there is none/],
+  ['the keys do not match', { keyProblems: [{ title: 'They are of another cluster' }] }, /^keys-refused/],
   ['the journal is broken', { memory: { silence: 'broken at line 3' } }, /^journal-unreadable \| .*journal verify/],
   [
-    'a step was left half done',
+    'a step is unfinished',
     { memory: { ...memory, unfinished: [{ id: 'upgrade/cp-1', command: 'rackwright upgrade lab.yaml' }] } },
     /^step-unfinished \| .*upgrade\/cp-1.* \| rackwright upgrade lab.yaml$/,
   ],
 ];
 
 describe('judgeCluster', () => {
-  it('has a line for each part of a cluster that is well, and no trouble', () => {
+  it('summarizes each part of a healthy cluster and reports no problem', () => {
     const lines = judgeCluster(well, next);
     expect(new Set(lines.map(({ severity }) => severity))).toEqual(new Set(['ok']));
     expect(lines.map(({ says }) => says)).toEqual([
-      '3 of 3 members vote; 2 are needed.',
-      '4 of 4 machines run Talos v1.13.9 and are ready.',
-      '4 of 4 nodes are Ready.',
+      '3/3 members healthy, quorum 2.',
+      '4/4 machines are ready and run Talos v1.13.9.',
+      '4/4 nodes are Ready.',
       'Flux has applied main@sha1:a.',
-      'The first certificate ends in 300 days (client).',
-      'No step is unfinished.',
+      'Next certificate expiry: 300 days (client).',
+      'No unfinished steps.',
     ]);
   });
 
-  it('tells a lost majority first, saves what is left, and offers nobody to be taken out', () => {
+  it('reports lost quorum first, suggests recover, and suggests removing no member', () => {
     const all = troubles({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: silent });
     expect(all[0]).toMatch(
-      /^etcd-majority-lost \| .* 1 of 3 members answers, 2 have to\..* until 1 of cp-2, cp-3 is back.* \| rackwright recover lab.yaml --dry-run$/,
+      /^etcd-majority-lost \| .* 1\/3 members reachable, 2 required\..* at least 1 of cp-2, cp-3.* \| rackwright recover lab.yaml --dry-run$/,
     );
     expect(all.map((line) => line.split(' ')[0])).toEqual([
       'etcd-majority-lost',
@@ -228,11 +224,11 @@ describe('judgeCluster', () => {
     expect(all.join()).not.toContain('--dead');
   });
 
-  it.each(cases)('says what to do when %s', (_what, change, line) => {
+  it.each(cases)('suggests a next command when %s', (_what, change, line) => {
     expect(troubles(change)[0]).toMatch(line);
   });
 
-  it('names only commands that the command line understands, also with a state directory', async () => {
+  it('suggests only valid commands, also with a state directory', async () => {
     const files = { rackFile: 'lab.yaml', kubeconfig: 'k', talosconfig: 't', state: '/state' };
     const removed = [{ name: 'cp-9', macs: ['52:54:00:00:00:01'], at: '2026-01-01T00:00:00Z', isReplaced: true }];
     const all = [...cases.map(([, change]) => change), { memory: { ...memory, removed }, workingPid: 7 }];
@@ -247,7 +243,7 @@ describe('judgeCluster', () => {
     }
   });
 
-  it('tells of a node that is not Ready once, in the words of Kubernetes', () => {
+  it('reports a NotReady node once, with the reason from Kubernetes', () => {
     const talos = { ...running, isReady: false, unmetConditions: ['nodeReady: node "node-1" status is not ready'] };
     const lines = troubles({
       machines: [...machines().slice(0, 3), { ...worker, talos }],
@@ -256,17 +252,17 @@ describe('judgeCluster', () => {
     expect(lines).toEqual([expect.stringMatching(/^node-not-ready/)]);
   });
 
-  it('says of an install that was broken off only how it goes on', () => {
+  it('reports only how to resume for an interrupted install', () => {
     const facts = { machines: machines(off, off, off), kubernetes: silent, memory: { ...memory, isInstalling: true } };
     expect(troubles(facts)).toEqual([expect.stringMatching(/^install-unfinished \| .* \| rackwright up lab.yaml$/)]);
   });
 
-  it('has one trouble for a machine that has lost its config', () => {
+  it('reports one problem for a machine that has lost its config', () => {
     const talos = { stage: 'maintenance', isReady: false, unmetConditions: [], version: '' };
     expect(troubles({ machines: [...machines().slice(0, 3), { ...worker, talos }] })).toHaveLength(1);
   });
 
-  it('calls nothing a trouble that somebody works on, or that Flux does every few minutes', () => {
+  it('reports no problem for work in progress or a routine Flux reconciliation', () => {
     const unfinished = [{ id: 'upgrade/cp-1' }];
     const busy = { nodes, flux: { kind: 'busy', reason: 'Reconciling' } as const };
     expect(troubles({ memory: { ...memory, unfinished }, workingPid: 7, kubernetes: busy })).toEqual([]);

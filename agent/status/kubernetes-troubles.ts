@@ -1,7 +1,7 @@
 import { isSilent, told } from './cluster-facts.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 
-/** What can be wrong with Kubernetes and with Flux, which has taken it over. */
+/** Status rules for Kubernetes and Flux. */
 export const kubernetesTroubles: readonly TroubleKind[] = [
   {
     kind: 'kubernetes-silent',
@@ -12,7 +12,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
       const there = machines.find(({ role, talos }) => role === 'controlplane' && told(talos) !== undefined);
       const next = there === undefined ? rackwright('get machines') : talosctl(there.address, 'containers -k');
       const { silence, isExplained } = kubernetes;
-      return [{ says: isExplained ? `${silence}.` : `The Kubernetes API does not answer: ${silence}.`, next }];
+      return [{ says: isExplained ? `${silence}.` : `The Kubernetes API is unreachable: ${silence}.`, next }];
     },
   },
   {
@@ -20,7 +20,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     part: 'kubernetes',
     severity: 'warning',
     find({ kubernetes, machines }, { kubectl }) {
-      // Of a machine that is silent Kubernetes knows no more.
+      // An unreachable machine is already reported, and Kubernetes has nothing to add.
       const silent = new Set(machines.filter(({ talos }) => isSilent(talos)).map(({ name }) => name));
       return (told(kubernetes)?.nodes ?? []).flatMap(({ name, problem }) =>
         problem === undefined || silent.has(name)
@@ -39,7 +39,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
       return machines
         .filter(({ name, talos }) => told(talos)?.stage === 'running' && !nodes.some((node) => node.name === name))
         .map(({ name, address }) => ({
-          says: `${name} runs, and Kubernetes does not know it.`,
+          says: `${name} is running, but is not registered as a Kubernetes node.`,
           next: talosctl(address, 'logs kubelet'),
         }));
     },
@@ -52,7 +52,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
       (told(kubernetes)?.nodes ?? [])
         .filter((node) => !machines.some(({ name }) => name === node.name))
         .map(({ name }) => ({
-          says: `Kubernetes has a node ${name}, which is no machine of the rack file.`,
+          says: `Node ${name} is not in the rack file.`,
           next: kubectl(`describe node ${name}`),
         })),
   },
@@ -63,7 +63,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     find: ({ kubernetes }, { kubectl }) =>
       (told(kubernetes)?.nodes ?? [])
         .filter(({ isCordoned }) => isCordoned)
-        .map(({ name }) => ({ says: `${name} is cordoned: it gets no new pods.`, next: kubectl(`uncordon ${name}`) })),
+        .map(({ name }) => ({ says: `${name} is cordoned (SchedulingDisabled).`, next: kubectl(`uncordon ${name}`) })),
   },
   {
     kind: 'flux-absent',
@@ -72,7 +72,9 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     find({ kubernetes }, { rackwright }) {
       const flux = told(kubernetes)?.flux;
       if (flux?.kind !== 'absent') return [];
-      return [{ says: `The cluster was not handed to Flux: ${flux.reason}.`, next: rackwright('up', '--dry-run') }];
+      return [
+        { says: `The cluster has not been handed off to Flux: ${flux.reason}.`, next: rackwright('up', '--dry-run') },
+      ];
     },
   },
   {
@@ -83,7 +85,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
       const flux = told(kubernetes)?.flux;
       if (flux?.kind !== 'failed') return [];
       const next = kubectl('-n flux-system get gitrepositories,ocirepositories,kustomizations');
-      return [{ says: `Flux does not apply its source: ${flux.reason}.`, next }];
+      return [{ says: `Flux reconciliation failed: ${flux.reason}.`, next }];
     },
   },
 ];

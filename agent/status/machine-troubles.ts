@@ -2,7 +2,7 @@ import { isRackSilent, isSilent, told } from './cluster-facts.ts';
 import { etcdMembership } from './etcd-membership.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 
-/** What can be wrong with machines, as their Talos and our memory of them tell it. */
+/** Status rules for machines, based on Talos and the journal. */
 export const machineTroubles: readonly TroubleKind[] = [
   {
     kind: 'rack-silent',
@@ -12,7 +12,7 @@ export const machineTroubles: readonly TroubleKind[] = [
       isRackSilent(machines)
         ? [
             {
-              says: `None of the ${machines.length} machines answers: they have no power, or this computer has no way to their network.`,
+              says: `All ${machines.length} machines are unreachable: they are powered off, or this computer cannot reach their network.`,
               next: rackwright('doctor boot'),
             },
           ]
@@ -27,7 +27,7 @@ export const machineTroubles: readonly TroubleKind[] = [
         (told(memory)?.removed ?? [])
           .filter((one) => one.macs.some((mac) => macs.includes(mac)))
           .map(({ name }) => ({
-            says: `The ${name} that was removed (${macs.join(' ')}) runs from its old disk at ${address}.`,
+            says: `The removed ${name} (${macs.join(' ')}) is running from its old disk at ${address}.`,
             next: rackwright('recover'),
           })),
       ),
@@ -42,16 +42,16 @@ export const machineTroubles: readonly TroubleKind[] = [
       const { installed } = told(facts.memory) ?? {};
       return facts.machines.flatMap(({ name, talos }) => {
         if (!isSilent(talos) || installed?.has(name) === false) return [];
-        const says = `${name} cannot be asked: ${talos.silence}.`;
+        const says = `${name} is unreachable: ${talos.silence}.`;
         const look = rackwright(`describe machine ${name}`);
         const node = told(facts.kubernetes)?.nodes.find((one) => one.name === name);
         if (node !== undefined && node.problem === undefined) {
-          return [{ says: `${says} Kubernetes has heard it within the last minute.`, next: look }];
+          return [{ says: `${says} Its kubelet reported to Kubernetes within the last minute.`, next: look }];
         }
-        // Without a majority nobody can be taken out of the cluster.
+        // No machine can be removed without quorum.
         if (talos.isExplained || !hasLeader) return [{ says, next: look }];
         const next = rackwright(`reset ${name}`, '--dead --dry-run');
-        return [{ says: `${says} Switch it on; if it never comes back, take it out.`, next }];
+        return [{ says: `${says} Power it on, or remove it if it is permanently lost.`, next }];
       });
     },
   },
@@ -66,7 +66,7 @@ export const machineTroubles: readonly TroubleKind[] = [
           return isAway && told(memory)?.installed.has(name) === false;
         })
         .map(({ name }) => ({
-          says: `${name} is in the rack file, and not installed.`,
+          says: `${name} is in the rack file, but not installed.`,
           next: rackwright('node add', '--dry-run'),
         })),
   },
@@ -80,7 +80,7 @@ export const machineTroubles: readonly TroubleKind[] = [
           return told(talos)?.stage === 'maintenance' && told(memory)?.installed.has(name) !== false;
         })
         .map(({ name }) => ({
-          says: `${name} was installed, and waits in maintenance mode without a config.`,
+          says: `${name} was installed, but is in maintenance mode without a machine config.`,
           next: rackwright(`reset ${name}`, '--dry-run'),
         })),
   },
@@ -90,8 +90,8 @@ export const machineTroubles: readonly TroubleKind[] = [
     severity: 'warning',
     find: ({ memory }, { rackwright }) =>
       [...(told(memory)?.frozen ?? [])].map(([name, reason]) => ({
-        says: `${name} is frozen and gets nothing to boot: ${reason}.`,
-        next: rackwright(`node release ${name}`, '--reason "WHAT WAS MENDED"'),
+        says: `${name} is frozen and will not be network-booted: ${reason}.`,
+        next: rackwright(`node release ${name}`, '--reason "WHAT WAS FIXED"'),
       })),
   },
   {
@@ -101,12 +101,12 @@ export const machineTroubles: readonly TroubleKind[] = [
     find: ({ machines, kubernetes }, { talosctl }) =>
       machines.flatMap(({ name, address, talos }) => {
         if (isSilent(talos) || talos.stage === 'maintenance' || (talos.stage === 'running' && talos.isReady)) return [];
-        // Kubernetes itself says more about its node.
+        // The Kubernetes rules report node readiness in more detail.
         const isTold = (condition: string) => condition.startsWith('nodeReady') && !isSilent(kubernetes);
         const unmet = talos.unmetConditions.filter((condition) => !isTold(condition));
         if (talos.stage === 'running' && talos.unmetConditions.length > 0 && unmet.length === 0) return [];
         const why = unmet.length === 0 ? '' : `: ${unmet.join('; ')}`;
-        return [{ says: `${name} is ${talos.stage}, and not ready${why}.`, next: talosctl(address, 'services') }];
+        return [{ says: `${name} is ${talos.stage} and not ready${why}.`, next: talosctl(address, 'services') }];
       }),
   },
   {
@@ -116,7 +116,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     find: ({ machines, talosVersion }, { rackwright }) =>
       machines.flatMap(({ name, talos }) => {
         if (isSilent(talos) || talos.stage === 'maintenance' || talos.version === talosVersion) return [];
-        const says = `${name} runs Talos ${talos.version}, and the rack file says ${talosVersion}.`;
+        const says = `${name} runs Talos ${talos.version}, but the rack file specifies ${talosVersion}.`;
         return [{ says, next: rackwright('upgrade', '--dry-run') }];
       }),
   },
@@ -126,7 +126,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     severity: 'notice',
     find: ({ memory }, { rackwright }) =>
       (told(memory)?.removed ?? []).map(({ name, macs, at, isReplaced }) => ({
-        says: `The ${name} that was removed on ${at.slice(0, 10)} (${macs.join(' ')}) gets nothing to boot until its disk is wiped and it is released.`,
+        says: `The ${name} removed on ${at.slice(0, 10)} (${macs.join(' ')}) will not be network-booted until its disk is wiped and it is released.`,
         next: rackwright(`node release ${name}`, `${isReplaced ? `--mac ${macs[0] ?? ''} ` : ''}--reason "DISK WIPED"`),
       })),
   },

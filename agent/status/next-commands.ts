@@ -1,18 +1,18 @@
-/** Files as they are typed where the command was called, quoted for a shell. */
+/** File paths relative to where the command was run, quoted for a shell. */
 export interface TypedFiles {
   readonly rackFile: string;
   readonly kubeconfig: string;
   readonly talosconfig: string;
-  /** Where the journal is, when it was named. */
+  /** The state directory, if one was given. */
   readonly state?: string;
 }
 
-/** Command lines that can be copied: each has the files of this cluster. */
+/** Builds command lines that can be pasted as they are, with this cluster's files filled in. */
 export interface NextCommands {
-  /** `words` come before the rack file, `flags` behind it. */
+  /** `words` go before the rack file, `flags` after it. */
   readonly rackwright: (words: string, flags?: string) => string;
   readonly kubectl: (words: string) => string;
-  /** Asks one machine directly: the shared address may be gone. */
+  /** Targets one machine directly, because the VIP may be down. */
   readonly talosctl: (address: string, words: string) => string;
 }
 

@@ -9,7 +9,7 @@ import type { BackupFacts } from './cluster-facts.ts';
 
 const hour = 60 * 60 * 1000;
 
-/** What the names of the backups on this computer tell, and the last drill. Nothing is opened. */
+/** Reads the age of the newest local backup from its file name, and the last restore test. No backup is opened. */
 export async function readBackupFacts(
   { spec, stateDirectory }: { readonly spec: Pick<RackSpec, 'name' | 'backups'>; readonly stateDirectory: string },
   ports: {

@@ -6,11 +6,11 @@ import { readClusterFacts } from './read-cluster-facts.ts';
 
 const { spec } = parseRackFile('rack.yaml', readFileSync('examples/three-nodes/rack.yaml', 'utf8'));
 
-it('calls everybody silent after 2.5 s who does not even heed that he is to stop', async () => {
+it('times out every query after 2.5 s, even one that ignores the abort signal', async () => {
   const clock = new VirtualClock();
   const never = () => new Promise<never>(() => undefined);
   const { machines, kubernetes } = await readClusterFacts({ spec, cluster: { talos: never, kube: never } }, clock);
-  const silence = 'no answer within 2.5 s';
+  const silence = 'timed out after 2.5s';
   expect(clock.monotonic()).toBe(2500);
   expect(machines).toHaveLength(spec.machines.length);
   expect(machines.map(({ talos }) => talos)).toEqual(spec.machines.map(() => ({ silence })));

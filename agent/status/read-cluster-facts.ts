@@ -33,22 +33,25 @@ interface Asked {
   readonly removed?: readonly { readonly name: string }[] | undefined;
 }
 
-/** For all answers together, so that the whole command takes less than 5 s. */
+/** One deadline for all queries, so that the whole command takes less than 5 s. */
 const patience: Millis = seconds(2.5);
 
-/** What machines and Kubernetes say within 2.5 s. Who does not answer in that time is silent, and holds up nobody. */
+/**
+ * Queries the machines and Kubernetes in parallel. Anything that does not respond within 2.5 s is reported as
+ * unreachable and delays nothing else.
+ */
 export async function readClusterFacts(
   { spec, cluster, removed = [] }: Asked,
   clock: Pick<Clock, 'sleep'>,
 ): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage'>> {
   const late = new AbortController();
   const isOver = new AbortController();
-  const silence = { silence: `no answer within ${patience / 1000} s` };
+  const silence = { silence: `timed out after ${patience / 1000}s` };
   const timeIsUp = clock.sleep(patience, isOver.signal).then(() => {
     late.abort();
     return silence;
   });
-  /** What is asked may not heed the signal at once, and is not waited for. */
+  /** Races each query against the deadline, because it may not honor the abort signal promptly. */
   const hear: Hear = (ask) =>
     Promise.race([ask(late.signal).catch((thrown: unknown) => silenceOf(thrown, late.signal)), timeIsUp]);
   try {
@@ -58,7 +61,7 @@ export async function readClusterFacts(
       hear(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),
     ]);
     const storage = isSilent(volumes) ? volumes : volumes.reading && storageReport(volumes.reading);
-    // Without Kubernetes nobody knows whether there is a LINSTOR.
+    // Without Kubernetes it is unknown whether LINSTOR is installed.
     return { machines, kubernetes, ...(storage === undefined || isSilent(kubernetes) ? {} : { storage }) };
   } finally {
     isOver.abort();
@@ -71,10 +74,10 @@ const ofKeys = new Set(['talos/foreign-certificate', 'talos/keys-expired', 'talo
 
 function silenceOf(thrown: unknown, { aborted }: AbortSignal): Silence {
   const fault = faultFrom(thrown);
-  if (aborted) return { silence: `no answer within ${patience / 1000} s` };
+  if (aborted) return { silence: `timed out after ${patience / 1000}s` };
   if (fault.kind === 'bug') throw fault;
   return fault.code === 'talos/unreachable'
-    ? { silence: 'nobody answers' }
+    ? { silence: 'no response' }
     : { silence: fault.message, isExplained: true, ...(ofKeys.has(fault.code) && { isOfKeys: true }) };
 }
 
@@ -94,7 +97,9 @@ async function readOne(
   return { name, role, address, talos: stage, ...told(cards), ...(etcd === undefined ? {} : { etcd }) };
 }
 
-/** A machine without a config shows a certificate of its own, as one of another cluster does. */
+/**
+ * Reads the machine's stage. A foreign certificate may mean maintenance mode or another cluster, so the mode is probed.
+ */
 async function readStageOf({ address }: MachineSpec, client: TalosClient, signal: AbortSignal): Promise<MachineStage> {
   try {
     return await readStage(client, { signal });
@@ -106,8 +111,8 @@ async function readStageOf({ address }: MachineSpec, client: TalosClient, signal
 }
 
 /**
- * Without a leader the list of members does not come for 14 s, and is not asked for. Where it is late, what the member has said of
- * itself still counts.
+ * Reads one member's status. The member list is skipped without a leader, where the request hangs for 14 s. If the list
+ * is late, the member's own status is still used.
  */
 async function readEtcd(entry: MachineSpec, talos: ClusterAccess['talos'], hear: Hear): Promise<EtcdVoice | Silence> {
   const status = await hear((signal) => talos(entry, (client) => client.etcdStatus({ signal })));
@@ -139,12 +144,12 @@ async function readKubernetes(client: KubeClient, spec: RackSpec, signal: AbortS
   };
 }
 
-/** How far Flux is with its source, or, where it follows none, with the platform that it was given. */
+/** Reads Flux's progress on its source or, if there is none, on the platform from the rack file. */
 async function readFlux(client: KubeClient, spec: RackSpec, signal: AbortSignal): Promise<FluxProgress> {
   if (spec.flux.source === undefined) {
     const [worst] = await readPlatform(spec, client, signal);
     if (worst === undefined || worst.state === 'ready')
-      return { kind: 'applied', revision: 'the platform of the rack file' };
+      return { kind: 'applied', revision: 'the platform from the rack file' };
     return { kind: worst.state === 'failed' ? 'failed' : 'busy', reason: `${worst.id}: ${worst.says}` };
   }
   const { source, kustomization } = fluxObjects(spec.flux.source);

@@ -5,7 +5,7 @@ import { recallFacts } from './recall-facts.ts';
 
 const spec = { machines: [] };
 
-it('names the command that goes on with what was left half done, without what it was allowed', async () => {
+it('suggests the command that resumes an unfinished step, without its approval flags', async () => {
   const world = new CliWorld();
   const journal = await Journal.open('/journal', world);
   const command = "rackwright reset cp-1 lab.yaml --yes --confirm cp-1 --retry 'reset/cp-1' --wait 9";
@@ -17,7 +17,7 @@ it('names the command that goes on with what was left half done, without what it
   });
 });
 
-it('says that a journal is broken, and throws nothing', async () => {
+it('reports a corrupt journal instead of throwing', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/journal', '{}\n', 0o600);
   expect(await recallFacts('/journal', spec, world)).toEqual({

@@ -7,7 +7,7 @@ import { readOrders, standingOrders } from '../../rack/control/orders.ts';
 import { type RackMemory, rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { MemoryFacts, Silence, UnfinishedStep } from './cluster-facts.ts';
 
-/** What the journal remembers of a cluster. It is only read, also while somebody writes it. */
+/** Reads the cluster's recorded state from the journal. Read-only, and safe while another process writes to it. */
 export async function recallFacts(
   path: string,
   { machines }: Pick<RackSpec, 'machines'>,
@@ -19,7 +19,7 @@ export async function recallFacts(
     const names = machines.map(({ name }) => name);
     return {
       isInstalling: memory.hasKeys() && !memory.hasCluster(),
-      // A cluster that was not installed from here has no install to remember.
+      // A cluster that was installed elsewhere has no install records, so every machine counts as installed.
       installed: new Set(memory.hasCluster() ? names.filter((name) => memory.installOf(name).isBegun) : names),
       isRestoring: memory.restore.stage() !== undefined,
       frozen: memory.frozenMachines(),
@@ -44,12 +44,13 @@ function unfinishedSteps(journal: Journal, memory: RackMemory): readonly Unfinis
     }
   }
   return [...begun.values()].filter(({ id }) => {
-    // A reset forgets the install before it tells the machine: one with an install was never told, or is long past.
+    // A reset clears the install record before it sends the request. If the record exists, the request was never sent
+    // or the machine has been reinstalled.
     const [kind, name = ''] = id.split('/');
     return journal.pastOf(id).uncertain && !(kind === 'reset' && memory.installOf(name).isConfirmed);
   });
 }
 
-/** What was allowed once is not allowed again by copying a line. */
+/** Strips approval flags, so that pasting the command does not repeat a one-time approval. */
 const withoutAllowance = (command: string) =>
   command.replaceAll(/ (--(retry|confirm|override)[ =]('[^']*'|\S+)|--yes|-y)(?= |$)/g, '');

@@ -1,7 +1,7 @@
 import { isSilent, told } from './cluster-facts.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 
-/** What can be wrong with volumes, in one line: `storage status` has each. */
+/** Status rules for storage, condensed to one line. `storage status` has the details. */
 export const storageTroubles: readonly TroubleKind[] = [
   {
     kind: 'storage-silent',
@@ -9,8 +9,8 @@ export const storageTroubles: readonly TroubleKind[] = [
     severity: 'warning',
     find({ storage }, { kubectl }) {
       if (storage === undefined || (!isSilent(storage) && storage.length > 0)) return [];
-      const why = isSilent(storage) ? storage.silence : 'it knows no node';
-      return [{ says: `LINSTOR says nothing of the volumes: ${why}.`, next: kubectl('get linstorclusters') }];
+      const why = isSilent(storage) ? storage.silence : 'it lists no nodes';
+      return [{ says: `Cannot read volume status from LINSTOR: ${why}.`, next: kubectl('get linstorclusters') }];
     },
   },
   {
@@ -20,7 +20,7 @@ export const storageTroubles: readonly TroubleKind[] = [
     find({ storage }, { rackwright }) {
       const [first, ...more] = new Set(
         (told(storage) ?? []).flatMap(({ kind, name, troubles }) =>
-          troubles.map((trouble) => `The ${kind} ${name}: ${trouble}`),
+          troubles.map((trouble) => `LINSTOR ${kind} ${name}: ${trouble}`),
         ),
       );
       if (first === undefined) return [];

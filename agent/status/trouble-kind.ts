@@ -2,13 +2,13 @@ import type { ClusterPart, Severity } from '../../core/status-line.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { NextCommands } from './next-commands.ts';
 
-/** One trouble that a cluster has. */
+/** One problem found in a cluster. */
 export interface Trouble {
   readonly says: string;
   readonly next: string;
 }
 
-/** One row of the table: a kind of trouble, how bad it is, and how it is told from the facts. */
+/** One status rule: a kind of problem, its severity, and how to detect it from the facts. */
 export interface TroubleKind {
   readonly kind: string;
   readonly part: ClusterPart;

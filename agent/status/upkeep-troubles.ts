@@ -1,7 +1,8 @@
+import { plural } from '../../core/values/plural.ts';
 import { isSilent, told } from './cluster-facts.ts';
 import type { TroubleKind } from './trouble-kind.ts';
 
-/** Certificates that have so many days left. */
+/** Builds the rule for certificates that expire within a range of days. */
 const certificateEnding = (
   kind: string,
   severity: TroubleKind['severity'],
@@ -14,12 +15,12 @@ const certificateEnding = (
     certificates
       .filter(({ daysLeft }) => from <= daysLeft && daysLeft <= to)
       .map(({ name, daysLeft }) => ({
-        says: `A certificate ends in ${daysLeft} days (${name}).`,
+        says: `A certificate expires in ${plural(daysLeft, 'day')} (${name}).`,
         next: rackwright('certs'),
       })),
 });
 
-/** What can be wrong on this computer: keys that end, and work that was left half done. */
+/** Status rules for local state: expiring certificates and unfinished work. */
 export const upkeepTroubles: readonly TroubleKind[] = [
   {
     kind: 'install-unfinished',
@@ -27,7 +28,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     severity: 'critical',
     find: ({ memory }, { rackwright }) =>
       told(memory)?.isInstalling === true
-        ? [{ says: 'There is no cluster yet: its install has not come to etcd.', next: rackwright('up') }]
+        ? [{ says: 'There is no cluster yet: the install has not bootstrapped etcd.', next: rackwright('up') }]
         : [],
   },
   {
@@ -38,7 +39,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
       told(memory)?.isRestoring === true
         ? [
             {
-              says: 'A restore of etcd is not finished: Flux and LINSTOR may be held still.',
+              says: 'An etcd restore is unfinished: Flux and LINSTOR may still be paused.',
               next: rackwright('recover'),
             },
           ]
@@ -52,7 +53,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
       certificates
         .filter(({ verdict }) => verdict === 'expired')
         .map(({ name, daysLeft }) => ({
-          says: `A certificate ended ${-daysLeft} days ago (${name}).`,
+          says: `A certificate expired ${plural(-daysLeft, 'day')} ago (${name}).`,
           next: rackwright('certs'),
         })),
   },
@@ -68,7 +69,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
         ? []
         : [
             {
-              says: `The rotation of the ${rotating} CA is not finished: old keys may still get in.`,
+              says: `The ${rotating} CA rotation is unfinished: old certificates may still be accepted.`,
               next: rackwright(`secrets rotate ${rotating}`),
             },
           ],
@@ -92,10 +93,10 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     part: 'journal',
     severity: 'warning',
     find({ memory, workingPid }, { rackwright }) {
-      // Whoever is at work now is about to finish them.
+      // The running process will finish these steps.
       if (workingPid !== undefined) return [];
       return (told(memory)?.unfinished ?? []).map(({ id, command }) => ({
-        says: `The step ${id} was begun, and nobody has seen how it ended.`,
+        says: `Step ${id} started, but its outcome is unknown.`,
         next: command ?? rackwright('journal show', `--step ${id}`),
       }));
     },
@@ -106,7 +107,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     severity: 'notice',
     find({ memory }, { rackwright }) {
       const reason = told(memory)?.paused;
-      return reason === undefined ? [] : [{ says: `Runs begin nothing new: ${reason}.`, next: rackwright('resume') }];
+      return reason === undefined ? [] : [{ says: `Operations are paused: ${reason}.`, next: rackwright('resume') }];
     },
   },
   {
@@ -115,7 +116,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     severity: 'notice',
     find: ({ memory }, { rackwright }) =>
       [...(told(memory)?.locked ?? [])].map(([name, reason]) => ({
-        says: `No operation touches ${name}: ${reason}.`,
+        says: `${name} is locked against operations: ${reason}.`,
         next: rackwright(`unlock ${name}`),
       })),
   },
@@ -126,6 +127,6 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     find: ({ workingPid }, { rackwright }) =>
       workingPid === undefined
         ? []
-        : [{ says: `Process ${workingPid} is at work on this rack.`, next: rackwright('watch') }],
+        : [{ says: `Process ${workingPid} is working on this rack.`, next: rackwright('watch') }],
   },
 ];

@@ -16,7 +16,7 @@ import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { closingOf, type MachineDifferences } from './difference.ts';
 import { askTalos, readConfig } from './read-running.ts';
 
-/** For one machine to say what it runs. */
+/** Timeout for reading one machine's state. */
 const patience: Millis = seconds(10);
 
 interface Ports {
@@ -26,8 +26,8 @@ interface Ports {
 }
 
 /**
- * What each machine runs otherwise than the rack file wants, and what closes it. Takes no lock, writes nothing, and disturbs nobody who
- * changes the cluster. Faults: `installer/no-secrets`, and those of keys and journals that cannot be opened.
+ * Reports each machine's drift from the rack file and the action that resolves it. Takes no lock and writes nothing, so
+ * it can run alongside an operation. Faults: `installer/no-secrets`, and those of opening the secrets and the journal.
  */
 export async function checkDifferences(
   { spec, secrets, stateDirectory }: { spec: RackSpec; secrets: ClusterSecrets; stateDirectory: string },
@@ -42,7 +42,7 @@ export async function checkDifferences(
   const find = machineFinder({ spec, rack: () => rack, look });
   const memory = rackMemory(journal);
   try {
-    // All are asked at once, and compared when they have answered: that takes the processor, and would make them late.
+    // Read all machines in parallel before comparing: the comparison is CPU-bound and would make the reads time out.
     const running = await Promise.all(
       spec.machines.map((entry) => readOne(entry, { memory, find, keys }, ports.clock)),
     );
@@ -80,14 +80,14 @@ async function compareOne(
   const { name } = entry;
   const unknown = (problem: string): MachineDifferences => ({ name, takes: 'unknown', differences: [], problem });
   if (answer === 'not installed') {
-    const because = 'it is not installed: rackwright node add';
+    const because = 'not installed; run rackwright node add';
     return {
       name,
       takes: 'install',
       differences: [{ part: 'machine', what: 'machine', wanted: entry.role, takes: 'install', because }],
     };
   }
-  if (answer === undefined) return unknown('it does not show its config yet');
+  if (answer === undefined) return unknown('its machine config is not available yet');
   if ('code' in answer) return unknown(answer.message);
   const asked = await within(patience, clock, async (signal) => {
     const { differences, config } = compareMachine(entry, answer, {
@@ -104,7 +104,7 @@ async function withClient<T>(address: string, keys: TalosKeys, use: (client: Tal
   return use(client).finally(() => client.close());
 }
 
-/** What comes of it, or why nothing came in time. */
+/** Runs `work` with a timeout, and returns its result or its fault. */
 async function within<T>(
   span: Millis,
   clock: Pick<Clock, 'sleep'>,

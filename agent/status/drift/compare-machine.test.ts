@@ -12,7 +12,7 @@ const observation = observationOf(1, {
   systemDisk: 'nvme0n1',
   addresses: [{ link: 'eno1', cidr: '10.0.0.11/24' }],
 });
-/** As it was installed. */
+/** The machine as it was installed. */
 const installDisk = disk('S1');
 const config = renderMachineConfig({ spec: healthySpec, machine: entry!, secrets, link: 'eno1', installDisk });
 const key = secrets.clusterSecret;
@@ -25,7 +25,7 @@ const compare = (more: { spec?: object; entry?: object; observation?: object; co
   ).differences;
 
 describe('compareMachine', () => {
-  it('finds nothing on a machine that runs what the rack file wants', () => {
+  it('finds no drift on a machine that matches the rack file', () => {
     expect(compare({})).toEqual([]);
     expect(closingOf([])).toBe('nothing');
   });
@@ -48,16 +48,16 @@ describe('compareMachine', () => {
       more: { spec: { patches: { all: [{ inline: { machine: { sysctls: { a: 'b' } } } }] } } },
       takes: 'apply',
     },
-  ])('says what another $name takes', ({ more, takes }) => {
+  ])('reports the action that a changed $name needs', ({ more, takes }) => {
     expect(closingOf(compare(more))).toBe(takes);
   });
 
-  it('tells a change of the rack file from one that somebody made on the machine', () => {
+  it('distinguishes a rack file change from a change made on the machine', () => {
     const theirs = config.replace('debug: false', 'debug: true');
     expect(compare({ config: theirs })).toEqual([
       { part: 'config', what: 'debug', runs: 'true', wanted: 'false', takes: 'apply', changedBy: 'somebody' },
     ]);
-    // Nobody knows who it was when nothing is remembered.
+    // Without a record of the last-applied config, the origin is unknown.
     expect(compare({ config: theirs, sent: undefined })[0]?.changedBy).toBe('unknown');
   });
 });

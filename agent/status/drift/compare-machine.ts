@@ -8,29 +8,29 @@ import { isChangedElsewhere, type SentConfig } from '../../../rack/memory/sent-c
 import { contractOf, digestConfig, effectOf, type TalosSecrets, wantConfig } from '../../../talos/index.ts';
 import type { Difference } from './difference.ts';
 
-/** A machine as it runs. */
+/** A machine's live state. */
 export interface RunningMachine {
   readonly observation: TalosObservation;
-  /** The config in use. */
+  /** The active machine config. */
   readonly config: string;
 }
 
 export interface Comparison {
   readonly differences: readonly Difference[];
-  /** The config that it should have, for whoever sends it. */
+  /** The desired machine config, for callers that apply it. */
   readonly config: string;
 }
 
 export interface Comparing {
   readonly spec: RackSpec;
   readonly secrets: TalosSecrets;
-  /** Absent when nobody remembers what it was told: then nobody can tell who changed what. */
+  /** The last-applied config. If it was not recorded, the origin of a change cannot be determined. */
   readonly sent: SentConfig | undefined;
   readonly random: Random;
 }
 
 /**
- * Compares three ways: what a machine was told last, what it runs, and what the rack file wants. Faults of `chooseLinks` and
+ * Three-way comparison of the last-applied config, the live state and the rack file. Faults: those of `chooseLinks` and
  * `wantConfig`.
  */
 export function compareMachine(
@@ -83,11 +83,11 @@ function compareSystem(spec: RackSpec, observation: TalosObservation): readonly 
   ];
 }
 
-/** A selector that fits no disk, or several, says nothing against the one that Talos runs from. */
+/** Compares the system disk with the selector. A selector that matches no disk, or several, is not drift. */
 function compareDisk({ disk }: MachineSpec, { disks, systemDisk }: TalosObservation): readonly Difference[] {
   const [choice, runs] = [resolveDisk(disk, disks), disks.find(({ name }) => name === systemDisk)];
   if (choice.kind !== 'one' || runs === undefined || choice.disk.name === runs.name) return [];
-  const because = 'Talos stays on the disk that it was installed on';
+  const because = 'the install disk cannot be changed without reinstalling';
   return [
     {
       part: 'machine',
@@ -100,10 +100,10 @@ function compareDisk({ disk }: MachineSpec, { disks, systemDisk }: TalosObservat
   ];
 }
 
-/** The others know a member of etcd by its address. */
+/** Compares a control plane's address, by which the other etcd members know it. */
 function compareAddress({ role, address }: MachineSpec, observation: TalosObservation): readonly Difference[] {
   const runs = observation.addresses.map(({ cidr }) => cidr.split('/')[0]);
   if (role !== 'controlplane' || runs.includes(address)) return [];
-  const because = 'etcd knows a member by its address';
+  const because = 'etcd identifies a member by its address';
   return [{ part: 'machine', what: 'address', runs: observation.address, wanted: address, takes: 'install', because }];
 }

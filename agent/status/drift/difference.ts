@@ -1,36 +1,42 @@
 import type { ChangeEffect } from '../../../talos/index.ts';
 
-/** What closes a difference, the least first. `unknown`: the machine could not be asked. */
+/** The actions that resolve drift, least disruptive first. `unknown` means that the machine could not be queried. */
 const closings = ['nothing', 'apply', 'reboot', 'upgrade', 'install', 'unknown'] as const;
 export type Closing = (typeof closings)[number];
 
-/** One thing that a machine runs otherwise than the rack file wants; no secret is in it. */
+/** One difference between a machine and the rack file. Contains no secrets. */
 export interface Difference {
-  /** Who brings it: an upgrade of Talos or of Kubernetes, a change of settings, or nobody to a machine that runs. */
+  /**
+   * What differs: the Talos version, the Kubernetes version, the machine config, or something that cannot change on a
+   * running machine.
+   */
   readonly part: 'talos' | 'kubernetes' | 'config' | 'machine';
-  /** `Talos`, a part of Kubernetes, or document and path of a value of the config. */
+  /** `Talos`, a Kubernetes component, or the document and path of a config value. */
   readonly what: string;
-  /** Absent where there is nothing. */
+  /** The live value. Absent if it is unset. */
   readonly runs?: string;
-  /** Absent where there is to be nothing. */
+  /** The desired value. Absent if it should be unset. */
   readonly wanted?: string;
   readonly takes: ChangeEffect['takes'] | 'upgrade';
-  /** Why it takes more than an apply. */
+  /** Why an apply is not enough. */
   readonly because?: string;
-  /** Of settings: the rack file says something new, or somebody has changed it on the machine; `unknown` when nothing is remembered. */
+  /**
+   * For config values: whether the rack file or the machine was changed. `unknown` if no last-applied config is
+   * recorded.
+   */
   readonly changedBy?: 'rack-file' | 'somebody' | 'unknown';
 }
 
-/** One machine of the rack file: a stable shape, which `rackwright diff -o json` prints. */
+/** The drift of one machine. A stable format, printed by `rackwright diff -o json`. */
 export interface MachineDifferences {
   readonly name: string;
-  /** What closes all of them. */
+  /** The action that resolves all differences. */
   readonly takes: Closing;
   readonly differences: readonly Difference[];
-  /** Why it could not be asked. */
+  /** Why the machine could not be queried. */
   readonly problem?: string;
 }
 
-/** What closes all of these: whatever takes the most brings the others along. */
+/** Returns the most disruptive action needed, which also resolves the other differences. */
 export const closingOf = (differences: readonly Difference[]): Closing =>
   closings.findLast((closing) => differences.some(({ takes }) => takes === closing)) ?? 'nothing';

@@ -13,18 +13,18 @@ const talos = (says?: string, asked: unknown[] = []) => ({
   },
 });
 
-it('asks Talos in the one way that ends nobody’s trial of a config', async () => {
+it('dry-runs in try mode, the only mode that leaves a pending try-mode config alone', async () => {
   const asked: unknown[] = [];
   expect(await askTalos('', [apply], talos(undefined, asked), { signal })).toEqual([apply]);
   expect(asked).toEqual([{ mode: 'TRY', dryRun: true }]);
 });
 
-it('believes Talos that it has to boot for a change', async () => {
+it('trusts Talos when it reports that a change needs a reboot', async () => {
   const late = talos("this config change can't be applied in immediate mode");
   expect(await askTalos('', [apply], late, { signal })).toMatchObject([{ takes: 'reboot' }]);
 });
 
-it('says so when Talos would refuse the config, unless an upgrade comes first', async () => {
+it('fails if Talos would reject the config, unless an upgrade comes first', async () => {
   const stranger = talos('not registered');
   await expect(askTalos('', [apply], stranger, { signal })).rejects.toThrow('not registered');
   const upgrade: Difference = { part: 'talos', what: 'Talos', takes: 'upgrade' };

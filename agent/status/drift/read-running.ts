@@ -3,8 +3,8 @@ import { resourceKinds, type TalosClient } from '../../../talos/index.ts';
 import type { Closing, Difference } from './difference.ts';
 
 /**
- * The config that a machine uses, `undefined` while it does not show it; or the one of its next boot, `undefined` when none was kept
- * since its last one.
+ * Reads the active machine config (`undefined` while it is unavailable). With `id: 'persistent'`, reads the config for
+ * the next boot (`undefined` if none was saved since the last boot).
  */
 export async function readConfig(
   client: Pick<TalosClient, 'cosiGet'>,
@@ -16,9 +16,9 @@ export async function readConfig(
 }
 
 /**
- * Asks Talos up to 1.13 whether it takes on a config while it runs; newer ones take on every one. Only the mode TRY asks without a
- * trace: any other one ends the trial of a config that is under way, also in a dry run, and what locks a machine out would stay.
- * Fault `talos/refused` for a config that it would not take at all.
+ * Dry-runs the config to learn whether Talos up to 1.13 can apply it without a reboot; newer versions always can. Only
+ * TRY mode has no side effect. Any other mode, even as a dry run, cancels the rollback of a pending try-mode config, so
+ * a config that locks the machine out would stay. Fault `talos/refused` if Talos rejects the config.
  */
 export async function askTalos(
   config: string,
@@ -36,8 +36,8 @@ export async function askTalos(
     const isLate = thrown.message.includes("can't be applied in immediate mode");
     if (!isLate && !has('upgrade')) throw thrown;
     const [takes, because] = isLate
-      ? (['reboot', 'this Talos takes on some of it only when it boots'] as const)
-      : (['upgrade', 'the Talos that runs does not know all of it'] as const);
+      ? (['reboot', 'this Talos version needs a reboot to apply some of the changes'] as const)
+      : (['upgrade', 'the running Talos version does not support all of the changes'] as const);
     return differences.map((one) => (one.takes === 'apply' ? { ...one, takes, because } : one));
   }
 }

@@ -1,9 +1,9 @@
 import type { ClusterFacts, EtcdVoice, MachineFacts, NodeFacts } from '../cluster-facts.ts';
 
-/** Facts of a cluster of three control planes and a worker that is well, to be changed by a test. */
+/** Facts of a healthy cluster with three control planes and one worker, for tests to modify. */
 export const talosVersion = 'v1.13.9';
 export const running = { stage: 'running', isReady: true, unmetConditions: [], version: talosVersion };
-export const silent = { silence: 'nobody answers' };
+export const silent = { silence: 'no response' };
 export const members = [1, 2, 3].map((id) => ({ id: BigInt(id), hostname: `cp-${id}`, isLearner: false }));
 export const voice = (id: number): EtcdVoice => ({ id: BigInt(id), hasLeader: true, errors: [], members });
 export const leaderless = (id: number) => ({ id: BigInt(id), hasLeader: false, errors: ['etcdserver: no leader'] });
