@@ -39,7 +39,7 @@ export interface HostPort {
   /** What we want it for. */
   readonly service: 'dhcp' | 'proxydhcp' | 'tftp' | 'http';
   /** Program and pid of who has it. */
-  readonly holder?: string;
+  readonly holder?: { readonly program: string; readonly pid: number };
 }
 
 export interface Firewall {

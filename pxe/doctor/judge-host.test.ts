@@ -32,8 +32,8 @@ describe('what the doctor makes of this host', () => {
   });
 
   const link = { name: 'wlan0', addresses: ['10.0.0.2'] };
-  const dhcp = { protocol: 'UDP', port: 67, service: 'dhcp', holder: 'dnsmasq (pid 1)' } as const;
-  const tftp = { protocol: 'UDP', port: 69, service: 'tftp', holder: 'atftpd (pid 2)' } as const;
+  const dhcp = { protocol: 'UDP', port: 67, service: 'dhcp', holder: { program: 'dnsmasq', pid: 1 } } as const;
+  const tftp = { protocol: 'UDP', port: 69, service: 'tftp', holder: { program: 'atftpd', pid: 2 } } as const;
   it.each<[string, Partial<HostFacts>, string, string]>([
     ['an interface without an address', { interface: { ...link, addresses: [] } }, 'boot/interface', 'fail'],
     ['a wireless interface', { interface: { ...link, isWireless: true } }, 'boot/wireless', 'fail'],
@@ -42,8 +42,8 @@ describe('what the doctor makes of this host', () => {
     ['routes that could not be read', { interface: link }, 'boot/default-route', 'unknown'],
     ['a DHCP server on this host', { ports: [dhcp] }, 'boot/port-dhcp', 'warn'],
     ['a TFTP server on this host', { ports: [tftp] }, 'boot/port-tftp', 'fail'],
-    ['our own boot server', { ports: [{ ...tftp, holder: 'node rackwright.js (pid 3)' }] }, 'boot/port-tftp', 'pass'],
-    ['a socket unit of systemd', { ports: [{ ...tftp, holder: 'systemd (pid 1)' }] }, 'boot/port-tftp', 'warn'],
+    ['our own boot server', { ports: [{ ...tftp, holder: { program: 'node rackwright.js', pid: 3 } }] }, 'boot/port-tftp', 'pass'],
+    ['a socket unit of systemd', { ports: [{ ...tftp, holder: { program: 'systemd', pid: 1 } }] }, 'boot/port-tftp', 'warn'],
     [
       'a firewall without a rule for a port',
       { firewall: { dropping: ['f in'], namedPorts: [67] } },

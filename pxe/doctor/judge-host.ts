@@ -78,14 +78,15 @@ function judgeInterface(link: HostFacts['interface']): Finding[] {
 }
 
 /** By the program that was started, as `HostPort.holder` names it: `node rackwright.js (pid 812)`. */
-const isOurs = (holder: string) => /(^|\s)rackwright(\.js)? \(pid \d+\)$/.test(holder);
+const isOurs = (program: string) => /(^|\s)rackwright(\.js)?$/.test(program);
 
-function judgePort({ protocol, port, service, holder }: HostPort): Finding {
+function judgePort({ protocol, port, service, holder: owner }: HostPort): Finding {
   const id = `boot/port-${service}` as const;
-  if (holder === undefined) return { id, verdict: 'pass', says: `${protocol} port ${port} is free for ${service}` };
-  if (isOurs(holder))
+  if (owner === undefined) return { id, verdict: 'pass', says: `${protocol} port ${port} is free for ${service}` };
+  const holder = `${owner.program} (pid ${owner.pid})`;
+  if (isOurs(owner.program))
     return { id, verdict: 'pass', says: `Rackwright is at work, and has ${protocol} port ${port} (${holder})` };
-  if (holder.startsWith('systemd ')) {
+  if (owner.program === 'systemd') {
     const says = `systemd has ${protocol} port ${port} for a socket unit`;
     const remedy =
       'Look with systemctl list-sockets: rackwright-boot-*.socket is right, any other unit has to be stopped.';

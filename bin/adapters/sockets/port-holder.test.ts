@@ -23,7 +23,7 @@ describe('portHolder', () => {
 
   it('finds the process', async () => {
     socket = await openUdp({ address: '127.0.0.1', port: 0, onMessage: () => undefined });
-    expect(await portHolder('UDP', socket.local.port)).toMatch(new RegExp(` \\(pid ${process.pid}\\)$`));
+    expect(await portHolder('UDP', socket.local.port)).toMatchObject({ pid: process.pid });
   });
 
   it('finds nobody where nobody is', async () => {

@@ -1,6 +1,13 @@
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { basename } from 'node:path';
 
+/** The process that has a port open. */
+export interface PortHolder {
+  /** Executable name, followed by the script name for an interpreter: `dnsmasq`, `node rackwright.js`. */
+  readonly program: string;
+  readonly pid: number;
+}
+
 /** One row of /proc/net/udp or tcp. */
 export interface SocketRow {
   readonly port: number;
@@ -27,7 +34,7 @@ export function parseSocketTable(text: string): SocketRow[] {
  * Who holds a port, such as `dnsmasq (pid 812)`; `undefined` when nobody does, or when this user may not look. Linux only:
  * sockets of the port in /proc/net, then the process with one of them among its open files.
  */
-export async function portHolder(protocol: 'UDP' | 'TCP', port: number): Promise<string | undefined> {
+export async function portHolder(protocol: 'UDP' | 'TCP', port: number): Promise<PortHolder | undefined> {
   const table = protocol.toLowerCase();
   const texts = await Promise.all([table, `${table}6`].map((name) => textOf(`/proc/net/${name}`)));
   const rows = texts.flatMap(parseSocketTable).filter((row) => row.port === port);
@@ -38,7 +45,7 @@ export async function portHolder(protocol: 'UDP' | 'TCP', port: number): Promise
       const target = await readlink(`/proc/${pid}/fd/${descriptor}`).catch(() => '');
       const inode = /^socket:\[(\d+)\]$/.exec(target)?.[1];
       if (inode === undefined || !bound.has(inode)) continue;
-      return `${await programOf(pid)} (pid ${pid})`;
+      return { program: await programOf(pid), pid: Number(pid) };
     }
   }
   return undefined;
