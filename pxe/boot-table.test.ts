@@ -14,7 +14,7 @@ import { encodeTftp } from './tftp/encode-tftp.ts';
 const serverAddress = '10.98.0.1';
 const bootFileName = 67;
 
-/** What a client says of itself: option 93, PXE or HTTP, iPXE or not. */
+/** How a client identifies itself: option 93, PXE or HTTP, iPXE or not. */
 interface Asking {
   readonly type: number;
   readonly transport: 'tftp' | 'http';
@@ -61,7 +61,7 @@ describe('the boot-file table', () => {
     },
   );
 
-  it('tells of one file that is not there, to whom "no such file" means the disk', async () => {
+  it('advertises a missing file to firmware that then boots from disk', async () => {
     const { ask, get } = await rackWith({ kind: 'local-disk', machine: 'node-1', through: 'not-found' });
     for (const [type, transport] of [
       [7, 'tftp'],
@@ -74,7 +74,7 @@ describe('the boot-file table', () => {
     expect(bootFiles.map(({ name }) => name)).not.toContain('boot-from-disk.efi');
   });
 
-  it('gives iPXE a priority above the file name that came with its address, and nobody else', async () => {
+  it('sets the offer priority for iPXE only', async () => {
     const { ask, offers } = await rackWith({ kind: 'boot', machine: 'node-1' });
     ask({ type: 7, transport: 'tftp', isIpxe: true });
     ask({ type: 7, transport: 'tftp', isIpxe: false });
@@ -83,14 +83,14 @@ describe('the boot-file table', () => {
     expect(toFirmware).toBeUndefined();
   });
 
-  it('has one content for each name, whoever may have it', () => {
+  it('serves the same content for a name to every client', () => {
     const contents = Map.groupBy(bootFiles, ({ name }) => name);
     for (const rows of contents.values()) {
       expect(new Set(rows.map(({ kind, source = 'no' }) => `${kind} of ${source} UKI`)).size).toBe(1);
     }
   });
 
-  it('gives DHCP, TFTP and HTTP the same answer for any client and any intent', async () => {
+  it('applies the same decision to DHCP, TFTP and HTTP for any client and intent', async () => {
     const asking = fc.record<Asking>({
       type: fc.integer({ min: 0, max: 26 }),
       transport: fc.constantFrom('tftp', 'http'),
@@ -142,7 +142,7 @@ async function rackWith(intent: BootIntent) {
     intentOf: () => intent,
   });
 
-  /** The boot file that a DISCOVER is offered. */
+  /** The boot file offered in response to a DISCOVER. */
   const ask = ({ type, transport, isIpxe }: Asking): string | undefined => {
     const discover = withOptions(packetOf(transport === 'http' ? ovmfHttpDiscover : ovmfPxeDiscover), {
       93: Uint8Array.of(0, type),
@@ -158,7 +158,7 @@ async function rackWith(intent: BootIntent) {
     return advertised;
   };
 
-  // A second request from one port would be the same transfer.
+  // A second request from the same port would join the first transfer.
   let port = 1833;
   const overTftp = async (file: string) => {
     const before = network.sent.length;

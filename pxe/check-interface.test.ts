@@ -7,12 +7,12 @@ describe('checkInterface', () => {
   it.each([
     [{ isWireless: true }, 'eth0 is wireless'],
     [{ hasDefaultRoute: true }, 'the default route'],
-  ])('refuses an interface with %j, unless its name is allowed', (facts, words) => {
+  ])('rejects an interface with %j unless it is allowed by name', (facts, words) => {
     expect(() => checkInterface({ ...link, ...facts }, ['eth1'])).toThrow(words);
     expect(() => checkInterface({ ...link, ...facts }, ['eth0'])).not.toThrow();
   });
 
-  it('takes any other, also where the system tells nothing', () => {
+  it('accepts any other interface, even if its properties are unknown', () => {
     expect(() => checkInterface(link, [])).not.toThrow();
     expect(() => checkInterface({ ...link, isWireless: false, hasDefaultRoute: false }, [])).not.toThrow();
   });

@@ -2,8 +2,9 @@ import type { NetworkInterface } from '../core/ports.ts';
 import { interfaceRefused } from './pxe-faults.ts';
 
 /**
- * An interface with the default route leads to somebody's office or to the internet, a wireless one to whoever is near: an
- * answer there may boot a machine that nobody meant. Fault `pxe/interface-refused` unless its name is among `allowed`.
+ * Rejects a wireless interface, or one with the default route, unless it is in `allowed`. Such an interface reaches an
+ * office network, the internet or nearby devices, where an offer could boot the wrong machine. Fault
+ * `pxe/interface-refused`.
  */
 export function checkInterface(one: NetworkInterface, allowed: readonly string[]): void {
   if (allowed.includes(one.name)) return;

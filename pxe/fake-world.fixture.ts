@@ -17,7 +17,7 @@ export interface Datagram {
   readonly bytes: Uint8Array;
 }
 
-/** A network without wires: what is sent is kept, and a test hands datagrams and requests in. */
+/** An in-memory network that records what is sent and lets tests inject datagrams and requests. */
 export class FakeNetwork implements Network {
   readonly sent: Datagram[] = [];
   readonly #open: { readonly local: Endpoint; readonly options: UdpOptions }[] = [];
@@ -71,12 +71,12 @@ export class FakeNetwork implements Network {
   }
 
   async request(method: string, path: string, remoteAddress = '10.0.0.9'): Promise<HttpResponse> {
-    if (this.#answer === undefined) throw new Error('nobody listens');
+    if (this.#answer === undefined) throw new Error('no server is listening');
     return this.#answer({ method, path, remoteAddress, headers: {} });
   }
 }
 
-/** A clock that a test moves. */
+/** A manually advanced clock. */
 export class FakeClock implements Clock {
   #now = 0;
   readonly #sleepers = new Set<{ readonly until: number; readonly wake: () => void }>();
@@ -105,7 +105,7 @@ export class FakeClock implements Clock {
     });
   }
 
-  /** Moves the time and lets everything run that was waiting for it. */
+  /** Advances the time and runs everything that was waiting for it. */
   async advance(span: Millis): Promise<void> {
     this.#now += span;
     for (const sleeper of [...this.#sleepers]) if (sleeper.until <= this.#now) sleeper.wake();
@@ -113,17 +113,17 @@ export class FakeClock implements Clock {
   }
 }
 
-/** Lets all promises come to rest that need no time. */
+/** Lets all promises settle that do not wait for a timer. */
 export async function settle(): Promise<void> {
   for (let turn = 0; turn < 3; turn += 1) await setImmediate();
 }
 
-/** Files that are only read; how many are open is kept. */
+/** Read-only in-memory files. Counts the open ones. */
 export class FakeFiles implements Files {
   readonly contents = new Map<string, Uint8Array>();
   readonly revisions = new Map<string, string>();
   openCount = 0;
-  /** Ranges that were read, whichever way. */
+  /** The ranges that were read. */
   readonly reads: string[] = [];
 
   async open(path: string) {

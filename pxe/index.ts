@@ -1,4 +1,4 @@
-/** The boot room: makes a machine that powers on boot what was decided. */
+/** Network boot: DHCP, ProxyDHCP, TFTP and HTTP servers, boot assets and BMC power control. */
 
 export { assetsOf, emptySchematic, publicFactory } from './assets/asset.ts';
 export { exportBundle, importBundle } from './assets/asset-bundle.ts';

@@ -1,4 +1,4 @@
-/** Messages of OVMF 2022.11 (EDK2, x64) as it broadcast them in QEMU, for tests. */
+/** DHCP messages captured from OVMF 2022.11 (EDK2, x64) in QEMU. */
 import { bytesOfHex } from './hex.fixture.ts';
 
 /** `file`, `sname` and the unused end of `chaddr` are empty in all of them. */

@@ -3,10 +3,9 @@ import { defineFault } from '../core/fault.ts';
 export const ukiMissing = defineFault<{ architecture: string; path: string }>('pxe/uki-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ architecture, path }) => `The Talos UKI for ${architecture} is not there: ${path}`,
+  title: ({ architecture, path }) => `The Talos UKI for ${architecture} was not found: ${path}`,
   state: () => 'No boot service was started; no machine was answered.',
-  remedy: ({ path }) =>
-    `Put the UKI of your Talos version at ${path}, or change boot.uki in the rack file to where it is.`,
+  remedy: ({ path }) => `Put the UKI for your Talos version at ${path}, or correct boot.uki in the rack file.`,
 });
 
 const nothingServed = () => 'No boot service was started; no machine was answered.';
@@ -18,19 +17,19 @@ export const interfaceRefused = defineFault<{ name: string; why: 'default-route'
     exitCode: 4,
     title: ({ name, why }) =>
       why === 'wireless'
-        ? `${name} is wireless: boots are not answered there`
-        : `${name} is the way to other networks (it has the default route): boots are not answered there`,
+        ? `Refusing to run the boot server on ${name}: it is wireless`
+        : `Refusing to run the boot server on ${name}: it has the default route`,
     state: nothingServed,
     remedy: ({ name }) =>
-      `Name the interface of the provisioning network in the rack file; or, when ${name} is it, allow it with --allow-interface ${name}.`,
+      `Set the provisioning interface in the rack file. If ${name} is the right one, allow it with --allow-interface ${name}.`,
   },
 );
 
 export const interfacesIndistinct = defineFault<{ names: readonly string[] }>('pxe/interfaces-indistinct', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ names }) => `Broadcasts on ${names.join(' and ')} cannot be told apart by this process`,
+  title: ({ names }) => `Cannot distinguish broadcasts on ${names.join(' and ')}`,
   state: nothingServed,
   remedy: () =>
-    'Install the optional package koffi (npm install), or start Rackwright by its systemd socket units (docs/privileges.md), or serve one interface.',
+    'Install the optional package koffi (npm install), use systemd socket activation (docs/privileges.md), or serve only one interface.',
 });

@@ -1,4 +1,4 @@
-/** Texts in boot protocols: one byte a character (ISO 8859-1), so that no byte is lost on the way through a string. */
+/** Decodes protocol text as ISO 8859-1, one character per byte, so that every byte round-trips. */
 
 export function textOfBytes(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');

@@ -43,8 +43,8 @@ beforeEach(async () => {
 
 afterEach(() => rm(directory, { recursive: true, force: true }));
 
-describe('a bundle', () => {
-  it('carries lock and contents to a place without a network', async () => {
+describe('an asset bundle', () => {
+  it('transfers the lock file and assets to an offline host', async () => {
     await exportBundle({ path, lock, cache }, ports);
     const there = new AssetCache(join(directory, 'there'), ports);
     const lockPath = join(directory, 'there.lock');
@@ -55,7 +55,7 @@ describe('a bundle', () => {
     }
   });
 
-  it('is a tar archive for everybody else', async () => {
+  it('is a standard tar archive', async () => {
     await exportBundle({ path, lock, cache }, ports);
     const { stdout } = await promisify(execFile)('tar', ['--list', '--verbose', '--file', path]);
     const rows = stdout
@@ -69,23 +69,23 @@ describe('a bundle', () => {
     expect(rows.slice(1).map((row) => Number(row[2]))).toEqual([300_000, 20, 512]);
   });
 
-  it('that is not there is said not to be', async () => {
+  it('is reported when it is missing', async () => {
     const lockPath = join(directory, 'other.lock');
     await expect(importBundle({ path: join(directory, 'none'), lock, lockPath, cache }, ports)).rejects.toMatchObject({
       code: 'pxe/bundle-missing',
       exitCode: 4,
-      message: `There is no bundle ${join(directory, 'none')}`,
+      message: `Bundle ${join(directory, 'none')} does not exist`,
     });
   });
 
-  it('is not made of what is not there', async () => {
+  it('is not exported when an asset is missing', async () => {
     const [first] = Object.values(lock);
     await rm(cache.pathOf(first?.sha256 ?? ''));
     await expect(exportBundle({ path, lock, cache }, ports)).rejects.toMatchObject({ code: 'pxe/asset-missing' });
     expect(await nodeFiles.open(path)).toBeUndefined();
   });
 
-  it('is refused when a byte of it has changed, or its end is gone, and then pins nothing', async () => {
+  it('is rejected and pins nothing when corrupted or truncated', async () => {
     await exportBundle({ path, lock, cache }, ports);
     const whole = await readFile(path);
     const lockPath = join(directory, 'there.lock');
@@ -117,7 +117,7 @@ describe('a bundle', () => {
 });
 
 describe('decodeTarHeader', () => {
-  it('answers any block, and reads what was written', () => {
+  it('decodes any block without throwing and round-trips a header', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 0, maxLength: 600 }), (bytes) => {
         expect(() => decodeTarHeader(bytes)).not.toThrow();

@@ -10,12 +10,12 @@ type BundlePorts = {
   readonly largeFiles: LargeFiles;
 };
 
-/** A lock is small. */
+/** Size limit for the lock file inside a bundle. */
 const lockLimitBytes = 1024 * 1024;
 
 /**
- * Everything of a lock in one file: a tar archive with the lock first and the contents behind it, each under its SHA-256.
- * It takes the place of an older bundle only when it is whole. Fault `pxe/asset-missing`.
+ * Exports all pinned assets as a tar archive: the lock file first, then each asset named by its SHA-256. An existing
+ * bundle is replaced only once the new one is complete. Fault `pxe/asset-missing`.
  */
 export async function exportBundle(
   { path, lock, cache }: { path: string; lock: AssetLock; cache: AssetCache },
@@ -49,8 +49,8 @@ export async function exportBundle(
 }
 
 /**
- * Puts what a bundle holds into the cache, and its pins into the lock. A pin that the lock has already must be the same.
- * Every content is hashed. Faults: `pxe/bundle-broken`, `pxe/asset-changed`, `pxe/lock-broken`.
+ * Imports a bundle's assets into the cache and its pins into the lock file. Existing pins must match, and every asset
+ * is verified by hash. Faults: `pxe/bundle-broken`, `pxe/asset-changed`, `pxe/lock-broken`.
  */
 export async function importBundle(
   { path, lock, lockPath, cache }: { path: string; lock: AssetLock; lockPath: string; cache: AssetCache },
@@ -65,14 +65,14 @@ export async function importBundle(
     for await (const { name, offsetBytes, sizeBytes } of membersOf(bundle, path)) {
       if (brought === undefined) {
         if (name !== lockFileName || sizeBytes > lockLimitBytes) {
-          throw bundleBroken({ path, why: `it does not begin with ${lockFileName}` });
+          throw bundleBroken({ path, why: `its first entry is not ${lockFileName}` });
         }
         brought = parseLock(new TextDecoder().decode(await bundle.read(offsetBytes, sizeBytes)), path);
         refuseOtherPins(brought, lock);
         continue;
       }
       const sha256 = /^sha256\/([0-9a-f]{64})$/.exec(name)?.[1];
-      if (sha256 === undefined) throw bundleBroken({ path, why: `it holds ${JSON.stringify(name)}` });
+      if (sha256 === undefined) throw bundleBroken({ path, why: `unexpected entry ${JSON.stringify(name)}` });
       const draft = cache.draftOf(`bundle_${sha256}`);
       await largeFiles.remove(draft);
       const file = await largeFiles.append(draft);
@@ -84,14 +84,14 @@ export async function importBundle(
       const found = await hashOf(files, draft);
       if (found?.sha256 !== sha256) {
         await largeFiles.remove(draft);
-        throw bundleBroken({ path, why: `${name} has another content than its name says` });
+        throw bundleBroken({ path, why: `checksum mismatch for ${name}` });
       }
       await cache.keep(draft, sha256);
       here.add(sha256);
     }
     const missing = Object.entries(brought ?? {}).find(([, { sha256 }]) => !here.has(sha256));
     if (brought === undefined || missing !== undefined) {
-      throw bundleBroken({ path, why: missing === undefined ? 'it is empty' : `it lacks ${missing[0]}` });
+      throw bundleBroken({ path, why: missing === undefined ? 'it is empty' : `${missing[0]} is missing` });
     }
     await pin(brought, lockPath, files);
     return brought;
@@ -111,10 +111,10 @@ async function* membersOf(file: ReadableFile, path: string) {
   for (let at = 0; ; ) {
     const header = decodeTarHeader(await file.read(at, tarBlockBytes));
     if (header === 'end') return;
-    if (header === undefined) throw bundleBroken({ path, why: `there is no tar header at byte ${at}` });
+    if (header === undefined) throw bundleBroken({ path, why: `no tar header at byte ${at}` });
     const offsetBytes = at + tarBlockBytes;
     at = offsetBytes + header.sizeBytes + tarPadding(header.sizeBytes);
-    if (at > file.sizeBytes) throw bundleBroken({ path, why: `it ends within ${header.name}` });
+    if (at > file.sizeBytes) throw bundleBroken({ path, why: `it is truncated in ${header.name}` });
     yield { ...header, offsetBytes };
   }
 }

@@ -8,7 +8,7 @@ export interface CachePorts {
   readonly largeFiles: LargeFiles;
 }
 
-/** Files by their SHA-256, so that a name never means two contents; what is on its way lies beside them. */
+/** A content-addressed cache: files are named by their SHA-256. Partial downloads are kept in a sibling directory. */
 export class AssetCache {
   readonly directory: string;
   readonly #ports: CachePorts;
@@ -22,7 +22,7 @@ export class AssetCache {
     return `${this.directory}/sha256/${sha256}`;
   }
 
-  /** Where an asset arrives; the same place after a crash. */
+  /** The path of an asset's partial download. It is stable, so that a download can resume after a crash. */
   draftOf(key: string): string {
     return `${this.directory}/partial/${key.replaceAll('/', '_')}`;
   }
@@ -33,23 +33,26 @@ export class AssetCache {
     await this.#ports.files.ensureOwn(this.directory);
   }
 
-  /** Whether it is here, by its length; whether its bytes are right is for `hashOf` to say. */
+  /** Whether the asset is cached, judged by size only. `hashOf` verifies the content. */
   async has({ sha256, sizeBytes }: LockedAsset): Promise<boolean> {
     const file = await this.#ports.files.open(this.pathOf(sha256));
     await file?.close();
     return file?.sizeBytes === sizeBytes;
   }
 
-  /** The path to boot from. Fault `pxe/asset-missing`. */
+  /** Returns the path of a cached asset. Fault `pxe/asset-missing`. */
   async require(key: string, locked: LockedAsset | undefined): Promise<string> {
     const path = this.pathOf(locked?.sha256 ?? '');
     if (locked === undefined || !(await this.has(locked))) throw assetMissing({ asset: key, path });
     return path;
   }
 
-  /** The path to boot from, after its bytes were compared with the pin. Faults `pxe/asset-missing`, `pxe/asset-changed`. */
+  /**
+   * Returns the path of a cached asset after verifying it against its pin. Faults `pxe/asset-missing`,
+   * `pxe/asset-changed`.
+   */
   async verify(key: string, locked: LockedAsset | undefined): Promise<string> {
-    // Its bytes are read again when a machine boots.
+    // The file is read again when a machine boots, so no other user may be able to replace it.
     await this.#ports.files.ensureOwn(this.directory);
     const path = await this.require(key, locked);
     const found = await hashOf(this.#ports.files, path);
@@ -58,13 +61,13 @@ export class AssetCache {
     return path;
   }
 
-  /** The draft becomes the file of its content. */
+  /** Moves a finished download to its content-addressed path. */
   async keep(draft: string, sha256: string): Promise<void> {
     await this.#ports.largeFiles.rename(draft, this.pathOf(sha256));
   }
 }
 
-/** SHA-256 and length of a file, read piece by piece; `undefined` when it is not there. */
+/** Streams a file to compute its SHA-256 and size. `undefined` if it does not exist. */
 export async function hashOf(
   files: Pick<Files, 'open'>,
   path: string,

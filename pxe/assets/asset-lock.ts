@@ -2,21 +2,21 @@ import { z } from 'zod';
 import type { Files } from '../../core/ports.ts';
 import { lockBroken } from './asset-faults.ts';
 
-/** What an asset was when it was fetched first. */
+/** An asset's pin, recorded at its first download. */
 export interface LockedAsset {
   /** Lower-case hex. */
   readonly sha256: string;
   readonly sizeBytes: number;
-  /** The factory that it came from. */
+  /** The Image Factory that it was downloaded from. */
   readonly from: string;
 }
 
-/** `rackwright.lock`, beside the rack file and with it in git: the pinned assets by key. */
+/** The pinned assets by key, stored as `rackwright.lock` next to the rack file and committed with it. */
 export type AssetLock = Readonly<Record<string, LockedAsset>>;
 
 export const lockFileName = 'rackwright.lock';
 
-/** Keys are places in the factory, `SCHEMATIC/VERSION/NAME`; they become names of files, so no step leads out. */
+/** Keys are factory paths, `SCHEMATIC/VERSION/NAME`. They become file names, so no component may start with a dot. */
 const assetKeySchema = z.string().regex(/^(?!.*(^|\/)\.)[\w.-]+\/[\w.-]+\/[\w.-]+$/);
 
 const schema = z.strictObject({
@@ -31,7 +31,7 @@ const schema = z.strictObject({
   ),
 });
 
-/** Empty when there is no such file. Fault `pxe/lock-broken`. */
+/** Reads the lock file. Empty if it does not exist. Fault `pxe/lock-broken`. */
 export async function readLock(files: Pick<Files, 'readText'>, path: string): Promise<AssetLock> {
   const text = await files.readText(path);
   return text === undefined ? {} : parseLock(text, path);
@@ -42,7 +42,7 @@ export function parseLock(text: string, path: string): AssetLock {
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw lockBroken({ path, why: 'it is not JSON' }, { cause });
+    throw lockBroken({ path, why: 'invalid JSON' }, { cause });
   }
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data.assets;
@@ -50,7 +50,7 @@ export function parseLock(text: string, path: string): AssetLock {
   throw lockBroken({ path, why: `${issue?.path.join('.') ?? ''}: ${issue?.message ?? ''}` });
 }
 
-/** Sorted, one asset a block: so that git shows what changed. */
+/** Renders the lock file sorted and indented, for readable diffs. */
 export function renderLock(lock: AssetLock): string {
   const assets = Object.fromEntries(Object.entries(lock).toSorted(([a], [b]) => (a < b ? -1 : 1)));
   return `${JSON.stringify({ lockVersion: 1, assets }, undefined, 2)}\n`;

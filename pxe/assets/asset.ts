@@ -1,25 +1,25 @@
 import type { Architecture } from '../decision/client-architecture.ts';
 
-/** One file of the Image Factory. */
+/** One file from the Image Factory. */
 export interface Asset {
   readonly kind: 'uki' | 'command-line';
   readonly architecture: Architecture;
-  /** Where it is in any factory and in the lock: `SCHEMATIC/VERSION/NAME`. */
+  /** Its path in any factory and its key in the lock file: `SCHEMATIC/VERSION/NAME`. */
   readonly key: string;
 }
 
-/** What a rack boots from. */
+/** Selects the boot assets of a rack. */
 export interface AssetWish {
   /** SHA-256 of the schematic, lower-case hex. */
   readonly schematic: string;
-  /** Talos version with its v. */
+  /** Talos version, with the leading `v`. */
   readonly version: string;
   readonly architectures: readonly Architecture[];
-  /** The image that is signed for Secure Boot. */
+  /** Whether to use the image signed for Secure Boot. */
   readonly secureBoot: boolean;
 }
 
-/** The UKI of each architecture, and the kernel command line of exactly this version as a text of its own. */
+/** Lists the assets for each architecture: the UKI, and this version's kernel command line as a text file. */
 export function assetsOf({ schematic, version, architectures, secureBoot }: AssetWish): readonly Asset[] {
   const suffix = secureBoot ? '-secureboot' : '';
   return architectures.flatMap((architecture): Asset[] => [
@@ -28,7 +28,7 @@ export function assetsOf({ schematic, version, architectures, secureBoot }: Asse
   ]);
 }
 
-/** The default schematic, an empty customization, as every factory knows it. */
+/** ID of the default schematic (no customization), which every factory knows. */
 export const emptySchematic = '376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba';
 
 export const publicFactory = 'https://factory.talos.dev';

@@ -4,15 +4,15 @@ import { AsnConvert, OctetString } from '@peculiar/asn1-schema';
 import type { ReadableFile } from '../../core/ports.ts';
 import type { PeImage } from './read-pe.ts';
 
-/** Content type of what Authenticode signs, and the two attributes of a signer that count here. */
+/** OIDs: the Authenticode content type, the signer's message digest attribute and SHA-256. */
 const spcIndirectData = '1.3.6.1.4.1.311.2.1.4';
 const messageDigest = '1.2.840.113549.1.9.4';
 const sha256 = '2.16.840.1.101.3.4.2.1';
 const limitBytes = 256 * 1024;
 
 /**
- * Whether one of the signatures in the image was made with the key of this certificate over exactly this content
- * (Windows Authenticode Portable Executable Signature Format; SHA-256). `undefined` when it was, else why not.
+ * Verifies that one of the image's signatures covers its content and was made with this certificate's key (Windows
+ * Authenticode Portable Executable Signature Format; SHA-256). Returns `undefined` if so, otherwise the reason.
  */
 export async function whyNotSigned(
   file: ReadableFile,
@@ -22,7 +22,7 @@ export async function whyNotSigned(
   const { certificates: table } = image;
   if (table === undefined) return 'it has no signature';
   if (table.offsetBytes + table.sizeBytes !== file.sizeBytes || table.sizeBytes > limitBytes) {
-    return 'its signature is not the end of the file';
+    return 'its signature is not at the end of the file';
   }
   const digest = await digestOf(file, image, table.offsetBytes);
   const certificate = new X509Certificate(certificatePem);
@@ -33,10 +33,10 @@ export async function whyNotSigned(
     if (why === undefined) return undefined;
     reasons.push(why);
   }
-  return reasons.join('; ') || 'it has no signature that can be read';
+  return reasons.join('; ') || 'it has no readable signature';
 }
 
-/** SHA-256 of all but the checksum, the entry of the certificate table, and that table. */
+/** Computes the SHA-256 of the image, excluding the checksum, the certificate table and its directory entry. */
 async function digestOf(file: ReadableFile, image: PeImage, endBytes: number): Promise<Buffer> {
   const hash = createHash('sha256');
   const { checksumOffset, certificateEntryOffset } = image;
@@ -50,7 +50,7 @@ async function digestOf(file: ReadableFile, image: PeImage, endBytes: number): P
   return hash.digest();
 }
 
-/** WIN_CERTIFICATE entries of type PKCS #7, each filled up to 8 bytes. */
+/** Extracts the WIN_CERTIFICATE entries of type PKCS #7. Each is padded to 8 bytes. */
 function signaturesIn(bytes: Uint8Array): Uint8Array[] {
   const found: Uint8Array[] = [];
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -67,30 +67,32 @@ function whyNotBy(signature: Uint8Array, digest: Buffer, certificate: X509Certif
   let signed: SignedData;
   try {
     const content = AsnConvert.parse(signature, ContentInfo);
-    if (content.contentType !== id_signedData) return 'its signature is of another kind';
+    if (content.contentType !== id_signedData) return 'its signature is not PKCS #7 SignedData';
     signed = AsnConvert.parse(content.content, SignedData);
   } catch {
-    return 'its signature cannot be read';
+    return 'its signature cannot be parsed';
   }
   const { eContentType, eContent } = signed.encapContentInfo;
   const indirect = eContent?.any === undefined ? undefined : contentOf(new Uint8Array(eContent.any));
-  if (eContentType !== spcIndirectData || indirect === undefined) return 'its signature is not over a program';
+  if (eContentType !== spcIndirectData || indirect === undefined)
+    return 'its signature is not an Authenticode signature';
   // SpcIndirectDataContent ends with DigestInfo, whose last field is the digest.
-  if (!Buffer.from(indirect).subarray(-digest.length).equals(digest)) return 'its content is not what was signed';
+  if (!Buffer.from(indirect).subarray(-digest.length).equals(digest))
+    return 'its content does not match the signed digest';
   for (const signer of signed.signerInfos) {
     if (signer.digestAlgorithm.algorithm !== sha256 || signer.signedAttrs === undefined) continue;
     const [value] = signer.signedAttrs.find(({ attrType }) => attrType === messageDigest)?.attrValues ?? [];
     if (value === undefined) continue;
     const stated = Buffer.from(AsnConvert.parse(value, OctetString).buffer);
     if (!stated.equals(createHash('sha256').update(indirect).digest())) continue;
-    // What is signed are the attributes as a SET; in the message they stand under the tag [0].
+    // The signature covers the attributes encoded as a SET, although the message tags them [0].
     const attributes = derSet(signer.signedAttrs.map((attribute) => Buffer.from(AsnConvert.serialize(attribute))));
     if (verify('sha256', attributes, certificate.publicKey, Buffer.from(signer.signature.buffer))) return undefined;
   }
-  return `it was signed by somebody else than ${certificate.subject.replaceAll('\n', ', ')}`;
+  return `it was not signed by ${certificate.subject.replaceAll('\n', ', ')}`;
 }
 
-/** What stands in a DER value behind its tag and length; `undefined` when it is not whole. */
+/** Returns the content of a DER value, after its tag and length. `undefined` if the header is incomplete. */
 function contentOf(der: Uint8Array): Uint8Array | undefined {
   const first = der[1];
   if (first === undefined) return undefined;

@@ -15,9 +15,9 @@ const tries = 5;
 const firstPause = 1000;
 
 /**
- * Fetches a file to `path`, which has its whole length when this resolves. What an earlier try or an earlier run has
- * fetched is gone on from, if the server says that it still is of the same file (If-Range, RFC 9110 section 13.1.5).
- * Faults: `pxe/asset-unreachable`, `pxe/asset-refused`.
+ * Downloads a file to `path`, which is complete when this resolves. Resumes a partial download from an earlier attempt
+ * or run if the server confirms that the file is unchanged (If-Range, RFC 9110 section 13.1.5). Faults:
+ * `pxe/asset-unreachable`, `pxe/asset-refused`.
  */
 export async function download(url: string, path: string, ports: DownloadPorts): Promise<void> {
   let why = '';
@@ -37,13 +37,13 @@ export async function download(url: string, path: string, ports: DownloadPorts):
       why = fault.message;
     }
   }
-  throw assetUnreachable({ url, why: ports.signal.aborted ? 'it was given up' : why, tries });
+  throw assetUnreachable({ url, why: ports.signal.aborted ? 'the download was cancelled' : why, tries });
 }
 
-/** What names the very content that a part belongs to. */
+/** The file that stores a partial download's ETag or Last-Modified value. */
 const tagPathOf = (path: string) => `${path}.tag`;
 
-/** One try; `undefined` when all is there, else why it is not. */
+/** Makes one attempt. Returns `undefined` if the file is complete, otherwise the reason. */
 async function fetchRest(url: string, path: string, ports: DownloadPorts): Promise<string | undefined> {
   const { files, largeFiles, openHttp, signal } = ports;
   const tag = await files.readText(tagPathOf(path));
@@ -53,16 +53,16 @@ async function fetchRest(url: string, path: string, ports: DownloadPorts): Promi
   const answer = await openHttp({ method: 'GET', url, headers }, signal);
   if (answer.status === 416) {
     await largeFiles.remove(path);
-    return 'the part that was there is longer than the file';
+    return 'the partial download is longer than the file';
   }
-  if (answer.status >= 500 || answer.status === 429) return `the server answers ${answer.status}`;
+  if (answer.status >= 500 || answer.status === 429) return `the server returned HTTP ${answer.status}`;
   const range = /^bytes (\d+)-\d+\/(\d+)$/.exec(answer.headers['content-range'] ?? '');
   const isRest = answer.status === 206 && have > 0 && Number(range?.[1]) === have;
   if (answer.status !== 200 && !isRest) {
     throw assetRefused({ url, status: answer.status, text: await shortTextOf(answer) });
   }
   if (!isRest) await largeFiles.remove(path);
-  // A weak tag (W/…) does not promise the same bytes.
+  // A weak ETag (W/…) does not guarantee identical bytes.
   const { etag, 'last-modified': lastModified } = answer.headers;
   const newTag = etag === undefined || etag.startsWith('W/') ? lastModified : etag;
   if (newTag === undefined) await largeFiles.remove(tagPathOf(path));
@@ -72,10 +72,10 @@ async function fetchRest(url: string, path: string, ports: DownloadPorts): Promi
   const written = await append(path, answer, largeFiles);
   if (length === undefined || written === Number(length)) return undefined;
   if (written > Number(length)) await largeFiles.remove(path);
-  return `${written} of ${length} bytes arrived`;
+  return `received ${written} of ${length} bytes`;
 }
 
-/** Writes what comes until it ends or is cut; gives the length of the file then. */
+/** Appends the response body until it ends or is interrupted. Returns the new file size. */
 async function append(path: string, { body }: HttpDownload, largeFiles: LargeFiles): Promise<number> {
   const file = await largeFiles.append(path);
   let { sizeBytes } = file;
@@ -96,7 +96,7 @@ async function sizeOf(files: Pick<Files, 'open'>, path: string): Promise<number>
   return file?.sizeBytes ?? 0;
 }
 
-/** The factory says in plain text what is wrong. */
+/** Reads the start of a response body. The factory reports errors as plain text. */
 export async function shortTextOf({ body }: HttpDownload): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';

@@ -1,4 +1,4 @@
-/** The smallest PE32+ image with these sections, as systemd's stub with sections added looks to a reader. */
+/** Builds a minimal PE32+ image with these sections, laid out like systemd's stub with sections added. */
 export function peImage(
   sections: Readonly<Record<string, Uint8Array | string>>,
   { machine = 0x8664 }: { machine?: number } = {},

@@ -57,7 +57,7 @@ afterEach(async () => {
 });
 
 describe('pullAssets', () => {
-  it('keeps and boots nothing from a cache in which another user could exchange an image behind our look at it', async () => {
+  it('refuses a cache in which another user could replace a verified image', async () => {
     await pull();
     await chmod(site.cache.directory, 0o777);
     const refused = { code: 'platform/folder-open', exitCode: 3 };
@@ -66,7 +66,7 @@ describe('pullAssets', () => {
     await expect(site.cache.verify(ukiKey, state?.locked)).rejects.toMatchObject(refused);
   });
 
-  it('pins at the first time, asks for nothing at the second, and boots without the factory', async () => {
+  it('pins on the first pull, downloads nothing on the second and boots without the factory', async () => {
     expect((await pull()).map(({ outcome }) => outcome)).toEqual(['pinned', 'pinned']);
     const asked = factory.requests.length;
     await factory.close();
@@ -79,15 +79,15 @@ describe('pullAssets', () => {
     factory = await SimFactory.start('127.103.0.1');
   });
 
-  it('fetches as pinned when the cache is gone', async () => {
+  it('downloads the pinned assets again when the cache is gone', async () => {
     await pull();
     await rm(site.cache.directory, { recursive: true });
     await expect(verifyAssets(site, nodeFiles)).rejects.toMatchObject({ code: 'pxe/asset-missing', exitCode: 4 });
     expect((await pull()).map(({ outcome }) => outcome)).toEqual(['fetched', 'fetched']);
   });
 
-  it('goes on where a cut connection left it, also in a later run', async () => {
-    // What the cut itself swallows is less than what arrived before.
+  it('resumes an interrupted download, also in a later run', async () => {
+    // The interruption loses fewer bytes than had already arrived.
     const cut = { kind: 'cut', afterBytes: 1_000_000 } as const;
     factory.trouble(ukiKey, cut, { kind: 'status', status: 503 });
     await pull();
@@ -107,7 +107,7 @@ describe('pullAssets', () => {
     expect((await lock())[ukiKey]).toMatchObject(digestOf(talosUki()));
   });
 
-  it('begins anew when the file has changed since the part was fetched', async () => {
+  it('restarts a partial download when the file has changed', async () => {
     factory.trouble(ukiKey, ...[1, 2, 3, 4, 5].map(() => ({ kind: 'cut', afterBytes: 500_000 }) as const));
     await expect(pull()).rejects.toMatchObject({ code: 'pxe/asset-unreachable' });
     const other = talosUki();
@@ -118,19 +118,19 @@ describe('pullAssets', () => {
   });
 
   it.each([
-    ['more bytes than there are', 100_000_000],
-    ['fewer bytes than there are', 5000],
-  ])('does not believe a length that promises %s', async (_, contentLength) => {
+    ['too many bytes', 100_000_000],
+    ['too few bytes', 5000],
+  ])('does not trust a Content-Length that announces %s', async (_, contentLength) => {
     const lie = { kind: 'wrong-length', contentLength } as const;
     factory.trouble(ukiKey, lie);
     await pull().catch(() => undefined);
     const pinned = (await lock())[ukiKey];
-    // Either it was seen through and fetched again, or it was refused; never a part is taken for the whole.
+    // Either the download was retried or it was rejected. A partial file is never accepted as complete.
     expect(pinned === undefined || pinned.sha256 === sha256Of(talosUki())).toBe(true);
     if (contentLength > 5000) expect(pinned).toBeDefined();
   });
 
-  it('refuses other bytes than the pinned ones, and leaves lock and cache as they were', async () => {
+  it('rejects content that differs from the pin and leaves lock file and cache unchanged', async () => {
     await pull();
     const before = await readFile(site.lockPath, 'utf8');
     await rm(join(directory, 'cache'), { recursive: true });
@@ -143,17 +143,17 @@ describe('pullAssets', () => {
 
   it.each<[string, Uint8Array, string]>([
     ['an empty file', new Uint8Array(), 'it is empty'],
-    ['a page of a proxy', new TextEncoder().encode('<html>'.repeat(99)), 'it is no EFI program'],
+    ['a proxy error page', new TextEncoder().encode('<html>'.repeat(99)), 'it is not an EFI executable'],
     ['another version', talosUki({ version: 'v1.13.8' }), 'it is Talos v1.13.8, not v1.13.9 (.osrel)'],
     ['another architecture', talosUki({ machine: 0xaa64 }), 'it is for arm64, not for amd64'],
     ['an image without a kernel', talosUki({ without: '.linux' }), 'no kernel and initrd'],
     ['an image without a command line', talosUki({ without: '.cmdline' }), 'no kernel command line'],
     [
-      'another system',
+      'another OS',
       peImage({ '.osrel': 'ID=debian', '.linux': 'k', '.initrd': 'i', '.cmdline': 'c' }),
-      'holds debian',
+      'contains debian',
     ],
-  ])('pins no UKI that is %s', async (_, content, why) => {
+  ])('does not pin a UKI that is %s', async (_, content, why) => {
     factory.images.set(ukiKey, content);
     await expect(pull()).rejects.toMatchObject({
       code: 'pxe/asset-unusable',
@@ -162,7 +162,7 @@ describe('pullAssets', () => {
     expect(await lock()).toEqual({});
   });
 
-  it('says what the factory says, at once', async () => {
+  it('reports the factory’s error without retrying', async () => {
     factory.images.delete(ukiKey);
     await expect(pull()).rejects.toMatchObject({
       code: 'pxe/asset-refused',
@@ -171,7 +171,7 @@ describe('pullAssets', () => {
     expect(factory.requests).toHaveLength(1);
   });
 
-  it('refuses an unsigned UKI where a certificate is pinned', async () => {
+  it('rejects an unsigned UKI when a certificate is pinned', async () => {
     const certificate = '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n';
     await expect(pull({ ...site, certificate })).rejects.toMatchObject({
       code: 'pxe/signature-refused',
@@ -179,7 +179,7 @@ describe('pullAssets', () => {
     });
   });
 
-  it('finds a byte that went bad in the cache', async () => {
+  it('detects a corrupted byte in the cache', async () => {
     await pull();
     const { sha256 = '' } = (await lock())[ukiKey] ?? {};
     const bad = talosUki();
@@ -189,10 +189,10 @@ describe('pullAssets', () => {
   });
 
   it.each([
-    ['{', 'it is not JSON'],
+    ['{', 'invalid JSON'],
     ['{"lockVersion":2,"assets":{}}', 'lockVersion'],
     ['{"lockVersion":1,"assets":{"../../etc/passwd":{"sha256":"","sizeBytes":1,"from":""}}}', 'assets'],
-  ])('refuses the lock %s', async (text, why) => {
+  ])('rejects the lock file %s', async (text, why) => {
     await writeFile(site.lockPath, text);
     await expect(pull()).rejects.toMatchObject({
       code: 'pxe/lock-broken',
@@ -205,12 +205,12 @@ describe('registerSchematic', () => {
   const text = 'customization: {}\n';
   const signal = new AbortController().signal;
 
-  it('makes the factory know the schematic under the id that was computed', async () => {
+  it('registers the schematic under the computed ID', async () => {
     await registerSchematic({ factory: site.factory, id: emptySchematic, text }, openHttp, signal);
     expect(factory.schematics.get(emptySchematic)).toBe(text);
   });
 
-  it('refuses another id', async () => {
+  it('rejects a different ID', async () => {
     const id = 'f'.repeat(64);
     await expect(registerSchematic({ factory: site.factory, id, text }, openHttp, signal)).rejects.toMatchObject({
       code: 'pxe/schematic-differs',
@@ -233,7 +233,7 @@ const lock = () => readLock(nodeFiles, site.lockPath);
 const sha256Of = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex');
 const digestOf = (bytes: Uint8Array) => ({ sha256: sha256Of(bytes), sizeBytes: bytes.length });
 
-/** From which byte on the UKI was asked for, request by request; `undefined` for all of it. */
+/** The start offset of each request for the UKI; `undefined` for a request without a range. */
 function offsets(): (number | undefined)[] {
   return factory.requests
     .filter((line) => line.includes(ukiKey))

@@ -12,11 +12,11 @@ export interface AssetSite extends AssetWish {
   /** Path of `rackwright.lock`. */
   readonly lockPath: string;
   readonly cache: AssetCache;
-  /** PEM of the certificate that UKIs have to be signed with; absent when signatures are not looked at. */
+  /** The PEM certificate that UKIs must be signed with. If absent, signatures are not verified. */
   readonly certificate?: string;
 }
 
-/** What is known of one asset. */
+/** The pin and cache state of one asset. */
 export interface AssetState {
   readonly asset: Asset;
   readonly locked: LockedAsset | undefined;
@@ -25,12 +25,15 @@ export interface AssetState {
 
 export interface PulledAsset {
   readonly key: string;
-  /** `present`: it was in the cache. `fetched`: as pinned. `pinned`: it was fetched first, and is in the lock from now on. */
+  /**
+   * `present`: already cached. `fetched`: downloaded and matches its pin. `pinned`: downloaded for the first time and
+   * added to the lock file.
+   */
   readonly outcome: 'present' | 'fetched' | 'pinned';
   readonly sizeBytes: number;
 }
 
-/** What a rack needs, what is pinned of it and what is here. Fault `pxe/lock-broken`. */
+/** Lists the assets that a rack needs, with their pin and cache state. Fault `pxe/lock-broken`. */
 export async function listAssets(site: AssetSite, files: Pick<Files, 'readText'>): Promise<readonly AssetState[]> {
   const lock = await readLock(files, site.lockPath);
   return Promise.all(
@@ -42,9 +45,9 @@ export async function listAssets(site: AssetSite, files: Pick<Files, 'readText'>
 }
 
 /**
- * Brings what is missing into the cache, and pins what was never fetched before. What is in the cache already costs no
- * request. An asset counts when its length, its SHA-256 and, of a UKI, its content and signature are right; only then the
- * lock is written. Faults: `pxe/asset-*`, `pxe/signature-refused`, `pxe/lock-broken`.
+ * Downloads missing assets into the cache and pins new ones. Cached assets cause no request. The lock file is written
+ * only after an asset's size and SHA-256, and a UKI's content and signature, are verified. Faults: `pxe/asset-*`,
+ * `pxe/signature-refused`, `pxe/lock-broken`.
  */
 export async function pullAssets(
   site: AssetSite,
@@ -86,8 +89,8 @@ export async function pullAssets(
 }
 
 /**
- * Reads every pinned asset of a rack from the cache again: its SHA-256, and of a UKI content and signature. Needs no
- * network. Faults as of {@link pullAssets}; the first that is found.
+ * Verifies a rack's cached assets offline: the SHA-256 of each, and the content and signature of UKIs. Throws the first
+ * fault found; see {@link pullAssets}.
  */
 export async function verifyAssets(
   site: AssetSite,
@@ -102,7 +105,7 @@ export async function verifyAssets(
   return verified;
 }
 
-/** More pins, in the file as it is now. */
+/** Rereads the lock file and adds these pins. */
 export async function pin(
   more: AssetLock,
   lockPath: string,

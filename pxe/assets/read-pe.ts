@@ -1,27 +1,27 @@
-/** One section of a PE image: where its bytes are in the file. */
+/** The name and file range of one PE section. */
 export interface PeSection {
   readonly name: string;
   readonly offsetBytes: number;
   readonly sizeBytes: number;
 }
 
-/** What is read of a PE image (Microsoft PE/COFF specification, sections 2 to 4). */
+/** The parsed headers of a PE image (Microsoft PE/COFF specification, sections 2 to 4). */
 export interface PeImage {
   /** Machine type: 0x8664 x64, 0xaa64 arm64. */
   readonly machine: number;
   readonly sections: readonly PeSection[];
-  /** Where the header has the checksum, which no signature covers. */
+  /** Offset of the header checksum, which signatures do not cover. */
   readonly checksumOffset: number;
-  /** Where the header tells of the certificate table; not covered either. */
+  /** Offset of the certificate table's directory entry, which signatures do not cover either. */
   readonly certificateEntryOffset: number;
-  /** The attribute certificates; `undefined` for an image without a signature. */
+  /** The attribute certificate table; `undefined` for an unsigned image. */
   readonly certificates: { readonly offsetBytes: number; readonly sizeBytes: number } | undefined;
 }
 
-/** No more of a file than this is read for its headers. */
+/** Maximum number of bytes read for the headers. */
 export const peHeaderSizeBytes = 64 * 1024;
 
-/** The headers of the PE image that begins with these bytes; `undefined` when they are none. Takes any bytes. */
+/** Parses PE headers from the start of a file. `undefined` if it is not a PE image. Never throws. */
 export function readPe(head: Uint8Array): PeImage | undefined {
   const view = new DataView(head.buffer, head.byteOffset, Math.min(head.byteLength, peHeaderSizeBytes));
   const has = (at: number, size: number) => at >= 0 && at + size <= view.byteLength;
@@ -51,7 +51,7 @@ export function readPe(head: Uint8Array): PeImage | undefined {
     sections.push({
       name: String.fromCharCode(...name.subarray(0, end < 0 ? 8 : end)),
       offsetBytes: view.getUint32(at + 20, true),
-      // On the disk a section is filled up to its alignment; in memory it has its own size.
+      // On disk a section is padded to the file alignment; the virtual size is its real size.
       sizeBytes: virtualSize === 0 ? rawSize : Math.min(virtualSize, rawSize),
     });
   }

@@ -8,7 +8,7 @@ import { openUki } from './read-uki.ts';
 const osRelease = 'NAME="Talos"\nID=talos\nVERSION_ID=v1.13.9\nPRETTY_NAME="Talos (v1.13.9)"\n';
 
 describe('readPe', () => {
-  it('answers any bytes, and any damage to a good image, with an image or with undefined', () => {
+  it('returns an image or undefined for arbitrary or corrupted bytes', () => {
     const good = peImage({ '.linux': 'kernel', '.cmdline': 'a=b' });
     const damaged = fc
       .array(fc.tuple(fc.integer({ min: 0, max: good.length - 1 }), fc.integer({ min: 0, max: 255 })), { maxLength: 8 })
@@ -26,7 +26,7 @@ describe('readPe', () => {
     );
   });
 
-  it('reads nothing before the start of a subarray', () => {
+  it('does not read before the start of a subarray', () => {
     const bytes = new Uint8Array([...new Uint8Array(7), ...peImage({ '.linux': 'kernel' })]).subarray(7);
     expect(readPe(bytes)?.sections.map(({ name }) => name)).toEqual(['.linux']);
   });
@@ -52,12 +52,12 @@ describe('openUki', () => {
     expect(uki?.initrd?.sizeBytes).toBe(6);
   });
 
-  it('does not believe in a section that ends behind the file', async () => {
+  it('ignores a section that extends past the end of the file', async () => {
     const bytes = peImage({ '.cmdline': 'a=b', '.linux': new Uint8Array(4096) });
     expect(await ukiOf(bytes.subarray(0, bytes.length - 512))).toMatchObject({ commandLine: 'a=b', linux: undefined });
   });
 
-  it('knows arm64, a file that is no image, and one that is not there', async () => {
+  it('handles arm64, a non-PE file and a missing file', async () => {
     expect(await ukiOf(peImage({}, { machine: 0xaa64 }))).toMatchObject({ architecture: 'arm64' });
     expect(await ukiOf(new Uint8Array())).toBeUndefined();
     expect(await openUki(new MemoryFiles(), '/nowhere')).toBeUndefined();

@@ -1,23 +1,23 @@
 import type { Files, ReadableFile } from '../../core/ports.ts';
 import { type PeImage, type PeSection, peHeaderSizeBytes, readPe } from './read-pe.ts';
 
-/** What a unified kernel image holds (UAPI Group specification "Unified Kernel Image"). */
+/** The contents of a unified kernel image (UAPI Group specification "Unified Kernel Image"). */
 export interface Uki {
   readonly sizeBytes: number;
   readonly architecture: 'amd64' | 'arm64' | 'other';
   readonly linux: PeSection | undefined;
   readonly initrd: PeSection | undefined;
-  /** Section `.cmdline`, without the NUL or newline at its end. */
+  /** Section `.cmdline`, without trailing NUL or newline. */
   readonly commandLine: string | undefined;
   /** Section `.osrel`: os-release(5) by key. */
   readonly osRelease: Readonly<Record<string, string>>;
   readonly image: PeImage;
 }
 
-/** Texts in a UKI are short; what claims to be longer is not read. */
+/** Size limit for text sections. Larger ones are ignored. */
 const textLimitBytes = 64 * 1024;
 
-/** Looks into an open file; `undefined` when it is no PE image. */
+/** Parses an open file as a UKI. `undefined` if it is not a PE image. */
 export async function readUki(file: ReadableFile): Promise<Uki | undefined> {
   const image = readPe(await file.read(0, Math.min(peHeaderSizeBytes, file.sizeBytes)));
   if (image === undefined) return undefined;
@@ -40,7 +40,7 @@ export async function readUki(file: ReadableFile): Promise<Uki | undefined> {
   };
 }
 
-/** {@link readUki} of a path; `undefined` too when there is no such file. */
+/** Like {@link readUki}, for a path. Also `undefined` if the file does not exist. */
 export async function openUki(files: Pick<Files, 'open'>, path: string): Promise<Uki | undefined> {
   const file = await files.open(path);
   try {
@@ -50,7 +50,7 @@ export async function openUki(files: Pick<Files, 'open'>, path: string): Promise
   }
 }
 
-/** Lines `KEY=value`; quotes around a value go away. */
+/** Parses `KEY=value` lines and strips quotes from the values. */
 function parseOsRelease(text: string): Record<string, string> {
   const rows = text.matchAll(/^([A-Z][A-Z0-9_]*)=(["']?)(.*)\2$/gm);
   return Object.fromEntries(rows.map(([, key = '', , value = '']) => [key, value]));

@@ -3,8 +3,8 @@ import { assetRefused, schematicDiffers } from './asset-faults.ts';
 import { shortTextOf } from './download.ts';
 
 /**
- * Makes a factory know a schematic, which it builds images of only then, and checks that it calls it by the id that was
- * computed here. Faults: `pxe/schematic-differs`, `pxe/asset-refused`, `platform/http-unanswered`.
+ * Registers a schematic with a factory, which is required before it builds images for it, and checks that the returned
+ * ID matches the computed one. Faults: `pxe/schematic-differs`, `pxe/asset-refused`, `platform/http-unanswered`.
  */
 export async function registerSchematic(
   { factory, id, text }: { factory: string; id: string; text: string },

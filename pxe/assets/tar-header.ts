@@ -1,4 +1,4 @@
-/** One member of a tar archive (POSIX.1-1988 ustar): only plain files. */
+/** One member of a tar archive (POSIX.1-1988 ustar). Only regular files are supported. */
 export interface TarMember {
   readonly name: string;
   readonly sizeBytes: number;
@@ -6,7 +6,7 @@ export interface TarMember {
 
 export const tarBlockBytes = 512;
 
-/** Bytes behind a member's content up to the next block. */
+/** Padding from the end of a member's content to the next block. */
 export const tarPadding = (sizeBytes: number): number => (tarBlockBytes - (sizeBytes % tarBlockBytes)) % tarBlockBytes;
 
 export function encodeTarHeader({ name, sizeBytes }: TarMember): Uint8Array {
@@ -28,7 +28,10 @@ export function encodeTarHeader({ name, sizeBytes }: TarMember): Uint8Array {
   return block;
 }
 
-/** `end` for the empty block that ends an archive, `undefined` for what is no header. Takes any bytes. */
+/**
+ * Decodes a header block. Returns `end` for the empty block that ends an archive and `undefined` for an invalid one.
+ * Never throws.
+ */
 export function decodeTarHeader(block: Uint8Array): TarMember | 'end' | undefined {
   if (block.length < tarBlockBytes) return undefined;
   const bytes = block.subarray(0, tarBlockBytes);
@@ -49,12 +52,12 @@ export function decodeTarHeader(block: Uint8Array): TarMember | 'end' | undefine
 
 const sumOf = (bytes: Uint8Array) => bytes.reduce((sum, octet) => sum + octet, 0);
 
-/** A long path lies in two fields, parted at a slash. */
+/** Splits a long path at a slash into the prefix and name fields. */
 function splitName(name: string): readonly [folder: string, rest: string] {
   const parts = name.split('/');
   for (const at of parts.keys()) {
     const [folder, rest] = [parts.slice(0, at).join('/'), parts.slice(at).join('/')];
     if (Buffer.byteLength(folder) <= 155 && Buffer.byteLength(rest) <= 99) return [folder, rest];
   }
-  throw new RangeError(`${name} is too long a name for a tar member`);
+  throw new RangeError(`${name} is too long for a tar member name`);
 }

@@ -1,47 +1,47 @@
 import type { Architecture } from './client-architecture.ts';
 import type { BootClient, ClientFirmware } from './identify-client.ts';
 
-/** Where the operator keeps the Talos UKI of each architecture. */
+/** Paths of the Talos UKIs, by architecture. */
 export interface Ukis {
   readonly amd64?: string | undefined;
   readonly arm64?: string | undefined;
 }
 
-/** The kernel command line of each architecture, where it is known beside the UKI. */
+/** Kernel command lines by architecture, where one is available separately from the UKI. */
 export type CommandLines = Readonly<Partial<Record<Architecture, string>>>;
 
 export type Transport = 'tftp' | 'http';
 
 /**
- * What a boot file is. `linux` and `initrd` are sections of the UKI, for iPXE: it would replace the command line that is
- * embedded in a whole UKI by its own load options.
+ * `linux` and `initrd` are sections of the UKI, served separately to iPXE, which would replace the command line
+ * embedded in a whole UKI with its own load options.
  */
 export type BootFileKind = 'uki' | 'network-loader' | 'ipxe-script' | 'linux' | 'initrd' | DiskScript;
 
-/** Scripts with which iPXE gives way to the disk: by going back to the firmware, or by starting the first disk itself. */
+/** iPXE scripts that boot from disk, by exiting to the firmware or by booting the first disk directly. */
 export type DiskScript = 'exit' | 'sanboot';
 
-/** One file that a machine may be told to fetch. */
+/** One file that can be offered to a machine. */
 export interface BootFile {
   readonly kind: BootFileKind;
   readonly firmware: ClientFirmware;
-  /** Numbers of option 93 that may have it. */
+  /** The option 93 architecture types that it is offered to. */
   readonly architectures: readonly number[];
   readonly transport: Transport;
-  /** The name on the wire. It is no path: what stands behind it is made from the UKI of `source`, or is a loader. */
+  /** The name on the wire, not a path. The content is derived from the UKI of `source`, or is an iPXE binary. */
   readonly name: string;
-  /** Whose UKI it is made of, or leads to; absent for what has to do with none. */
+  /** The architecture of the UKI that it is derived from or chainloads. Absent if it is unrelated to a UKI. */
   readonly source?: Architecture;
 }
 
-/** A name that is told and that nothing stands behind: firmware that hears "no such file" goes on to its disk at once. */
+/** A name that is advertised but never served. Firmware that gets "file not found" boots from disk immediately. */
 export const noSuchFile = 'boot-from-disk.efi';
 
 /**
- * The boot files: who may have which, and how. Names are advertised and served from these rows and from nowhere else.
- * The name of an EFI program ends in `.efi` because OVMF's HTTP boot takes a file without that ending only by its content
- * type. U-Boot starts the same EFI program (bootefi). A `network-loader` is iPXE, which then asks again as `ipxe`: for
- * BIOS machines, and for UEFI machines of whom the operator says so.
+ * The boot-file table: which client gets which file, over which transport. It is the only source of advertised and
+ * served names. EFI executables end in `.efi` because OVMF's HTTP boot otherwise relies on the content type. U-Boot
+ * runs the same executable (bootefi). A `network-loader` is iPXE, which then sends its own request as `ipxe`; it is
+ * used for BIOS machines, and for UEFI machines if configured.
  */
 export const bootFiles: readonly BootFile[] = [
   row('uki', 'uefi-pxe', [7, 9], 'tftp', 'talos-amd64.efi', 'amd64'),
@@ -65,16 +65,16 @@ export const bootFiles: readonly BootFile[] = [
   row('sanboot', 'ipxe', [0, 7, 9, 11], 'http', 'sanboot.ipxe'),
 ];
 
-/** The rows that this client could have, in the order of the table. */
+/** Returns the rows that match a client, in table order. */
 export function bootFilesFor({ firmware, architectures }: BootClient): readonly BootFile[] {
   const rows = byFirmware.get(firmware) ?? [];
   return rows.filter((file) => architectures.some((type) => file.architectures.includes(type)));
 }
 
-/** Looked at for each packet. */
+/** An index, because the lookup runs for every packet. */
 const byFirmware = Map.groupBy(bootFiles, ({ firmware }) => firmware);
 
-/** Rows of one name and transport: what they serve is the same, who may have it is not. */
+/** Returns the rows with this name and transport. They have the same content but match different clients. */
 export function bootFilesNamed(transport: Transport, name: string): readonly BootFile[] {
   return bootFiles.filter((file) => file.transport === transport && file.name === name);
 }

@@ -8,7 +8,7 @@ import type { BootIntent } from './decide-boot.ts';
 import { httpClient, pxeClient } from './request.fixture.ts';
 
 describe('BootRegister', () => {
-  it('tells a fact each time, and an event only when the answer changes', () => {
+  it('records a fact for every request and emits an event only when the decision changes', () => {
     const { register, events, facts, wish } = registerWith({ kind: 'boot', machine: 'node-1' });
     register.decide(pxeClient);
     register.decide(pxeClient);
@@ -26,7 +26,7 @@ describe('BootRegister', () => {
     expect(facts[2]).not.toHaveProperty('boot.offered');
   });
 
-  it('shows a stranger with the reason why it is held', () => {
+  it('reports an unknown machine with the reason it is held', () => {
     const { register, events } = registerWith({ kind: 'hold', reason: 'not in the rack file' });
     register.decide(pxeClient);
     expect(events).toEqual([
@@ -34,7 +34,7 @@ describe('BootRegister', () => {
     ]);
   });
 
-  it('opens a file while a machine that asked is to boot it, and only that file', () => {
+  it('serves only the file that a known client is to boot', () => {
     const [overTftp] = bootFilesFor(pxeClient);
     const [overHttp] = bootFilesFor(httpClient);
     if (overTftp === undefined || overHttp === undefined) throw new Error('the table lacks x64');
@@ -46,7 +46,7 @@ describe('BootRegister', () => {
     expect(register.isWanted(overTftp)).toBe(false);
   });
 
-  it('forgets machines that were silent for longest, when more come than any rack holds', () => {
+  it('evicts the least recently seen machines when over capacity', () => {
     const { register, events } = registerWith({ kind: 'hold', reason: 'not in the rack file' });
     register.decide(pxeClient);
     for (let n = 0; n < 2 * 4096; n += 1) {

@@ -7,7 +7,7 @@ import type { BootFile } from './boot-file.ts';
 import { type BootDecision, type BootIntent, type BootOffers, decideBoot, offeredBy, opens } from './decide-boot.ts';
 import type { BootClient } from './identify-client.ts';
 
-/** Machines that are remembered at least; those that were silent for longest go first. */
+/** Minimum number of machines remembered. The least recently seen are evicted first. */
 const capacity = 4096;
 
 export interface BootRegisterOptions {
@@ -17,7 +17,7 @@ export interface BootRegisterOptions {
   readonly intentOf: (client: BootClient) => BootIntent;
 }
 
-/** What was last heard of a machine, and told of it. */
+/** A machine's last request, decision and address. */
 interface Seen {
   client: BootClient;
   decision: BootDecision;
@@ -25,24 +25,24 @@ interface Seen {
 }
 
 /**
- * Who asked to boot, and what was said of it last. It holds no decision that is acted on: every packet and every file
- * request asks `decideBoot` again, so a changed intent counts at once.
+ * Tracks boot clients and the last decision reported for each. Stored decisions are never acted on: every packet and
+ * file request calls `decideBoot` again, so a changed intent takes effect immediately.
  */
 export class BootRegister {
   readonly #options: BootRegisterOptions;
   readonly #seen = new RecentMap<MacAddress, Seen>(capacity);
-  /** Those of them that were not held when they asked last: for nobody else a file is open. */
+  /** The clients that were not held at their last request. Files are served only for these. */
   readonly #served = new RecentMap<MacAddress, Seen>(capacity);
-  /** Who took an address last. */
+  /** The last client to take each address. */
   readonly #holders = new RecentMap<string, MacAddress>(capacity);
 
   constructor(options: BootRegisterOptions) {
     this.#options = options;
   }
 
-  /** What this client is to boot now. A fact each time; an event only when the answer is another one than before. */
+  /** Decides what a client boots now. Records a fact every time, and emits an event only when the decision changes. */
   decide(client: BootClient): BootDecision {
-    const decision = this.#ask(client);
+    const decision = this.#evaluate(client);
     if (isDoctor(client)) return decision;
     const offered = offeredBy(decision);
     this.#options.observe({
@@ -72,26 +72,26 @@ export class BootRegister {
   }
 
   /**
-   * Whether any machine that asked is to boot this file now. TFTP and HTTP requests carry nothing that tells the machine
-   * (its address is another server's affair), so a file is open while one machine in the rack needs it, and else closed.
+   * Whether any known client is to boot this file now. TFTP and HTTP requests do not identify the machine (another
+   * server may have assigned its address), so a file is served as long as any machine needs it.
    */
   isWanted(file: BootFile): boolean {
-    for (const { client } of this.#served.values()) if (opens(this.#ask(client), file)) return true;
+    for (const { client } of this.#served.values()) if (opens(this.#evaluate(client), file)) return true;
     return false;
   }
 
-  /** The address that a machine which asked to boot took last. */
+  /** The last address that a boot client took. */
   addressOf(mac: MacAddress): string | undefined {
     return this.#seen.get(mac)?.address;
   }
 
-  /** Who asked to boot and took this address last. */
+  /** The boot client that last took this address. */
   machineAt(address: string): MacAddress | undefined {
     const seen = this.#seenAt(address);
     return seen?.address === address ? seen.client.mac : undefined;
   }
 
-  /** The machine that has this address, and what its Talos is to start with; `undefined` when there is nothing. */
+  /** The machine at this address and its maintenance config; `undefined` if there is none. */
   configAt(address: string): { readonly mac: MacAddress; readonly config: string } | undefined {
     const { client, address: its } = this.#seenAt(address) ?? {};
     if (client === undefined || its !== address) return undefined;
@@ -101,11 +101,11 @@ export class BootRegister {
     return config === undefined ? undefined : { mac: client.mac, config };
   }
 
-  /** An address that somebody uses: told of those who asked to boot, when it is another one than before. */
+  /** Records that a machine uses an address. Emits an event if it is a boot client and the address has changed. */
   addressed(mac: MacAddress, address: string): void {
     const seen = this.#seen.get(mac);
     if (seen?.address === address) return;
-    // Whoever had it before has another one by now, or none.
+    // The previous holder no longer has this address.
     const other = this.#seenAt(address);
     if (other?.address === address) other.address = undefined;
     if (seen === undefined) return;
@@ -119,12 +119,12 @@ export class BootRegister {
     return mac === undefined ? undefined : this.#seen.get(mac);
   }
 
-  #ask(client: BootClient): BootDecision {
+  #evaluate(client: BootClient): BootDecision {
     return decideBoot(client, this.#options.intentOf(client), this.#options.offers);
   }
 }
 
-/** Whether two decisions are the same to a person who follows the machine. */
+/** Whether two decisions would look the same to the operator. */
 function isSameAnswer(one: BootDecision, other: BootDecision): boolean {
   if (one.kind !== other.kind || one.machine !== other.machine) return false;
   return one.kind !== 'hold' || other.kind !== 'hold' || one.reason === other.reason;

@@ -7,34 +7,34 @@ import { type BootFile, bootFiles, type CommandLines, type DiskScript, type Ukis
 import type { Architecture } from './client-architecture.ts';
 import type { BootOffers } from './decide-boot.ts';
 
-/** Paths of network loaders by their name in the boot-file table. */
+/** Paths of iPXE binaries, by their name in the boot-file table. */
 export type Loaders = Readonly<Record<string, string>>;
 
 export interface ShelfOptions {
   readonly ukis: Ukis;
-  /** Kernel command lines as the factory gives them; where there is none, that of the UKI counts. */
+  /** Kernel command lines from the Image Factory. The UKI's embedded one is the fallback. */
   readonly commandLines?: CommandLines;
   readonly loaders?: Loaders;
 }
 
-/** What stands behind the names of the boot-file table: UKIs, their sections, scripts made of them, and loaders. */
+/** Provides the content for the boot-file table: UKIs, their sections, generated scripts and iPXE binaries. */
 export interface BootShelf {
-  /** What there is to give away, as the decision needs to know it. */
+  /** What is available, as input to `decideBoot`. */
   readonly offers: Omit<BootOffers, 'httpOrigin'>;
   /**
-   * The content of a row as it is now; `undefined` when there is none. `configUrl` goes into the command line of a script:
-   * Talos starts with what it finds there.
+   * Opens the current content of a row; `undefined` if there is none. `configUrl` is added to a script's kernel command
+   * line, so that Talos starts with that config.
    */
   open(file: BootFile, httpOrigin: string, configUrl?: string): Promise<ReadableFile | undefined>;
 }
 
-/** The first disk has number 128 where iPXE speaks as a BIOS does. */
+/** 0x80 is the BIOS drive number of the first disk, which iPXE also uses. */
 const diskScripts: Readonly<Record<DiskScript, string>> = {
   exit: '#!ipxe\nexit\n',
   sanboot: '#!ipxe\nsanboot --no-describe --drive 0x80 || exit\n',
 };
 
-/** Looks at what the operator has. Fault `pxe/uki-missing`. */
+/** Inspects the configured UKIs and returns the store. Fault `pxe/uki-missing`. */
 export async function stockShelf(
   files: Pick<Files, 'open'>,
   { ukis, commandLines = {}, loaders = {} }: ShelfOptions,
@@ -69,7 +69,7 @@ export async function stockShelf(
   };
 }
 
-/** A section of a file as a file of its own. */
+/** Opens a PE section as if it were a separate file. */
 async function openSection(
   files: Pick<Files, 'open'>,
   path: string,

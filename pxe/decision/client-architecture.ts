@@ -1,4 +1,4 @@
-/** What a machine is made of, in the words of Talos' release files. */
+/** CPU architecture, named as in Talos release files. */
 export type Architecture = 'amd64' | 'arm64';
 
 export interface ClientArchitecture {
@@ -8,8 +8,8 @@ export interface ClientArchitecture {
 }
 
 /**
- * What firmware of each number is called. Processor architecture types of option 93 (RFC 4578 section 2.1 and the IANA registry "Processor Architecture Types").
- * x64 machines announce 7 or 9, depending on how their maker read RFC 4578.
+ * The architecture types of option 93 (RFC 4578 section 2.1 and the IANA registry "Processor Architecture Types"). x64
+ * machines announce 7 or 9, depending on the vendor's reading of RFC 4578.
  */
 const architectures: Readonly<Record<number, ClientArchitecture>> = {
   0: { firmware: 'bios', architecture: 'amd64', name: 'x86 BIOS' },
@@ -56,12 +56,12 @@ const architectures: Readonly<Record<number, ClientArchitecture>> = {
   41: { firmware: 'other', name: 'arm rpiboot' },
 };
 
-/** The row of one number; a number without a row is an unknown architecture, not an error. */
+/** Looks up an architecture type. An unlisted number is an unknown architecture, not an error. */
 export function clientArchitecture(type: number): ClientArchitecture {
   return architectures[type] ?? { firmware: 'other', name: `architecture type ${type}` };
 }
 
-/** What a client announces, in words: most announce one. */
+/** Formats the architecture types that a client announces. Most announce only one. */
 export function architectureNames(types: readonly number[]): string {
   const [first = -1] = types;
   return types.length === 1

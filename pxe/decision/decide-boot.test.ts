@@ -24,11 +24,11 @@ const boot: BootIntent = { kind: 'boot', machine: 'node-1' };
 describe('decideBoot', () => {
   it.each<[string, BootClient, string]>([
     ['x64 UEFI', pxeClient, 'tftp:talos-amd64.efi'],
-    ['x64 UEFI that calls itself EBC', { ...pxeClient, architectures: [9] }, 'tftp:talos-amd64.efi'],
+    ['x64 UEFI that announces EBC', { ...pxeClient, architectures: [9] }, 'tftp:talos-amd64.efi'],
     ['arm64 UEFI', { ...pxeClient, architectures: [11] }, 'tftp:talos-arm64.efi'],
     ['x64 UEFI over HTTP', httpClient, 'http://10.0.0.2:8080/talos-amd64.efi'],
     ['arm64 UEFI over HTTP', { ...httpClient, architectures: [19] }, 'http://10.0.0.2:8080/talos-arm64.efi'],
-    ['a client with a second architecture that fits', { ...pxeClient, architectures: [6, 7] }, 'tftp:talos-amd64.efi'],
+    ['a client whose second architecture matches', { ...pxeClient, architectures: [6, 7] }, 'tftp:talos-amd64.efi'],
   ])('gives %s its UKI', (_, client, offered) => {
     expect(offeredBy(decideBoot(client, boot, offers))).toBe(offered);
   });
@@ -37,7 +37,7 @@ describe('decideBoot', () => {
     ['iPXE on BIOS', { architectures: [0] }, 'http://10.0.0.2:8080/talos-amd64.ipxe'],
     ['iPXE on x64 UEFI', { architectures: [7] }, 'http://10.0.0.2:8080/talos-amd64.ipxe'],
     ['iPXE on arm64 UEFI', { architectures: [11] }, 'http://10.0.0.2:8080/talos-arm64.ipxe'],
-  ])('gives %s a script, never a UKI, whose command line iPXE would replace', (_, some, url) => {
+  ])('gives %s a script instead of a UKI, whose command line iPXE would replace', (_, some, url) => {
     const client: BootClient = { ...pxeClient, ...some, firmware: 'ipxe' };
     for (const intent of [boot, { ...boot, through: 'ipxe' } as const]) {
       const decision = decideBoot(client, intent, offers);
@@ -45,17 +45,17 @@ describe('decideBoot', () => {
     }
   });
 
-  it('gives a BIOS machine iPXE, and says how to help it where there is none', () => {
+  it('gives a BIOS machine iPXE, or a remedy if iPXE is missing', () => {
     const client: BootClient = { ...pxeClient, firmware: 'bios-pxe', architectures: [0] };
     expect(offeredBy(decideBoot(client, boot, offers))).toBe('tftp:undionly.kpxe');
     expect(decideBoot(client, boot, { ...offers, loaders: [] })).toMatchObject({
       kind: 'hold',
       reason:
-        'x86 BIOS needs iPXE (undionly.kpxe), which was not found: install Debian’s package ipxe, or set the machine to UEFI boot',
+        'x86 BIOS needs iPXE (undionly.kpxe), which was not found: install the Debian package ipxe, or set the machine to UEFI boot',
     });
   });
 
-  it('sends UEFI firmware through iPXE where the operator says so', () => {
+  it('chainloads iPXE on UEFI when configured', () => {
     const through: BootIntent = { ...boot, through: 'ipxe' };
     const given = [pxeClient, httpClient].map((client) => offeredBy(decideBoot(client, through, offers)));
     expect(given).toEqual(['tftp:snponly.efi', 'http://10.0.0.2:8080/snponly.efi']);
@@ -73,22 +73,22 @@ describe('decideBoot', () => {
         'tftp:undionly.kpxe',
       ],
     ],
-  ])('answers only what asks in the way that is wanted: $through', (intent, expected) => {
+  ])('answers only requests that use the configured method: $through', (intent, expected) => {
     const ipxe: BootClient = { ...pxeClient, firmware: 'ipxe' };
     const bios: BootClient = { ...pxeClient, firmware: 'bios-pxe', architectures: [0] };
     const decisions = [pxeClient, httpClient, ipxe, bios].map((client) => decideBoot(client, intent, offers));
     expect(decisions.map(offeredBy)).toEqual(expected);
   });
 
-  it('says why it waits for another question', () => {
+  it('explains why a request with another method is held', () => {
     expect(decideBoot(pxeClient, { ...boot, through: 'uefi-http' }, offers)).toMatchObject({
       kind: 'hold',
       machine: 'node-1',
-      reason: 'boot.through is uefi-http, and it asks as x64 UEFI',
+      reason: 'boot.through is uefi-http, but the request came from x64 UEFI',
     });
   });
 
-  describe('an installed machine that silence does not send to its disk', () => {
+  describe('an installed machine that needs an offer to boot from disk', () => {
     const bios: BootClient = { ...pxeClient, firmware: 'bios-pxe', architectures: [0] };
     const ipxe: BootClient = { ...bios, firmware: 'ipxe' };
     const toDisk = (client: BootClient, through: DiskThrough, more: Partial<BootOffers> = {}) =>
@@ -122,7 +122,7 @@ describe('decideBoot', () => {
           'http://10.0.0.2:8080/boot-from-disk.efi',
         ],
       ],
-    ])('is told %s, and is never given Talos', (through, expected) => {
+    ])('is offered %s, never Talos', (through, expected) => {
       const decisions = [pxeClient, httpClient, bios, ipxe].map((client) => toDisk(client, through));
       expect(decisions.map(offeredBy)).toEqual(expected);
       for (const decision of decisions) {
@@ -136,24 +136,24 @@ describe('decideBoot', () => {
       [22, 'boot-from-disk.efi', 'PXEClient'],
       [24, 'http://10.0.0.2:8080/boot-from-disk.efi', 'HTTPClient'],
       [23, undefined, undefined],
-    ])('is told a missing file by the transport of its U-Boot: %i', (type, bootFile, vendorClass) => {
+    ])('is offered a missing file over the transport of its U-Boot: %i', (type, bootFile, vendorClass) => {
       const client: BootClient = { ...pxeClient, firmware: 'u-boot', architectures: [type] };
       const told = advertisementOf(toDisk(client, 'not-found'));
       expect([told?.bootFile, told?.vendorClass]).toEqual([bootFile, vendorClass]);
     });
 
-    it('has silence where iPXE is wanted and none was found', () => {
+    it('gets no offer if iPXE is required but missing', () => {
       expect(offeredBy(toDisk(bios, 'exit', { loaders: [] }))).toBeUndefined();
       expect(offeredBy(toDisk(ipxe, 'exit', { loaders: [] }))).toBe('http://10.0.0.2:8080/exit.ipxe');
     });
   });
 
-  it('starts nobody with iPXE whom it could give no kernel afterwards', () => {
+  it('does not offer iPXE if no kernel could be served afterwards', () => {
     const client: BootClient = { ...pxeClient, firmware: 'bios-pxe', architectures: [0] };
     for (const one of [client, { ...client, firmware: 'ipxe' } as const]) {
       expect(decideBoot(one, boot, { ...offers, kernels: ['arm64'] })).toMatchObject({
         kind: 'hold',
-        reason: 'the UKI for amd64 has no kernel and initrd that iPXE could be given',
+        reason: 'the UKI for amd64 has no kernel and initrd sections for iPXE',
       });
     }
   });
@@ -161,7 +161,7 @@ describe('decideBoot', () => {
   it.each<[number, string]>([
     [22, 'tftp:talos-arm64.efi'],
     [24, 'http://10.0.0.2:8080/talos-arm64.efi'],
-  ])('gives U-Boot of architecture %i the UKI, which it starts as an EFI program', (type, offered) => {
+  ])('gives U-Boot of architecture %i the UKI as an EFI executable', (type, offered) => {
     expect(offeredBy(decideBoot({ ...pxeClient, firmware: 'u-boot', architectures: [type] }, boot, offers))).toBe(
       offered,
     );
@@ -171,26 +171,26 @@ describe('decideBoot', () => {
     ['uefi-pxe', 6, 'there is no boot file for x86 UEFI (32 bit)'],
     ['bios-http', 20, 'there is no boot file for x86 BIOS HTTP: set the machine to UEFI boot'],
     ['other', 99, 'there is no boot file for architecture type 99'],
-  ])('holds what it has nothing for: %s %i', (firmware, type, reason) => {
+  ])('holds a client without a boot file: %s %i', (firmware, type, reason) => {
     expect(decideBoot({ ...pxeClient, firmware, architectures: [type] }, boot, offers)).toMatchObject({
       kind: 'hold',
       reason,
     });
   });
 
-  it('holds a machine for whose architecture the operator has no UKI', () => {
+  it('holds a machine whose architecture has no UKI', () => {
     const decision = decideBoot(httpClient, boot, { ...offers, ukis: { arm64: '/srv/arm64' } });
-    expect(decision).toMatchObject({ kind: 'hold', reason: 'the rack file names no boot.uki.amd64' });
+    expect(decision).toMatchObject({ kind: 'hold', reason: 'boot.uki.amd64 is not set in the rack file' });
   });
 
-  it('gives nothing to a machine that is installed or held, whatever it could boot', () => {
+  it('offers nothing to an installed or held machine', () => {
     const installed: BootIntent = { kind: 'local-disk', machine: 'node-1' };
     const held: BootIntent = { kind: 'hold', reason: 'not in the rack file' };
     expect([decideBoot(pxeClient, installed, offers), decideBoot(httpClient, held, offers)]).toEqual([installed, held]);
     expect(offeredBy(decideBoot(pxeClient, installed, offers))).toBeUndefined();
   });
 
-  it('lets a stranger in while the rack is open, and nobody who is held for another reason', () => {
+  it('admits an unknown machine during discovery, but not one held for another reason', () => {
     const stranger: BootIntent = { kind: 'hold', reason: 'not in the rack file', isStranger: true };
     const doubted: BootIntent = { kind: 'hold', reason: 'two entries mean it' };
     expect(admitStrangers(stranger, true)).toEqual({ kind: 'boot' });

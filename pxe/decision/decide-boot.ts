@@ -3,55 +3,55 @@ import type { Architecture } from './client-architecture.ts';
 import { architectureNames } from './client-architecture.ts';
 import type { BootClient } from './identify-client.ts';
 
-/** The one way that a machine is to boot by, where its firmware has several. */
+/** The boot method to use when the firmware supports several. */
 export type BootThrough = 'uefi-http' | 'uefi-tftp' | 'ipxe';
 
-/** How an installed machine is sent to its disk: by a command of iPXE, or by a file that is not there. */
+/** How an installed machine is directed to its disk: by an iPXE command, or by an offer of a missing file. */
 export type DiskThrough = DiskScript | 'not-found';
 
-/** What the rest of the world wants of a machine that powers on; `machine` is its name in the rack file. */
+/** What should happen to a machine that powers on. `machine` is its name in the rack file. */
 export type BootIntent =
   | {
       readonly kind: 'boot';
-      /** Without a name it is an admitted stranger. */
+      /** Absent for an unknown machine that was admitted. */
       readonly machine?: string;
       readonly through?: BootThrough;
-      /** What Talos is to start with in maintenance mode, for a machine that boots through iPXE. */
+      /** The config that Talos starts with in maintenance mode. Only for machines that boot through iPXE. */
       readonly config?: string;
     }
-  /** In silence, unless `through` says otherwise. */
+  /** No offer is sent unless `through` is set. */
   | { readonly kind: 'local-disk'; readonly machine: string; readonly through?: DiskThrough }
-  /** `isStranger`: it is held because nobody named it, and for no other reason. */
+  /** `isStranger`: held only because it is not in the rack file. */
   | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string; readonly isStranger?: true };
 
-/** What we can give away. */
+/** The boot files that are available. */
 export interface BootOffers {
   readonly ukis: Ukis;
-  /** Architectures whose UKI was looked into and has a kernel and an initrd, which is what iPXE is given. */
+  /** Architectures whose UKI has the kernel and initrd sections that iPXE needs. */
   readonly kernels?: readonly Architecture[];
-  /** Names of the network loaders that were found. */
+  /** Names of the iPXE binaries that were found. */
   readonly loaders?: readonly string[];
-  /** Without a slash at its end: `http://10.0.0.2:8080`. The host is a literal address: firmware may have no DNS. */
+  /** Such as `http://10.0.0.2:8080`, without a trailing slash. The host is an IP address, as firmware may lack DNS. */
   readonly httpOrigin: string;
 }
 
 export type BootDecision =
   | { readonly kind: 'uki-http'; readonly machine?: string; readonly file: BootFile; readonly url: string }
   | { readonly kind: 'uki-tftp'; readonly machine?: string; readonly file: BootFile }
-  /** iPXE asks, and gets a script that names kernel, initrd and command line. */
+  /** The client is iPXE and gets a script with kernel, initrd and command line. */
   | { readonly kind: 'ipxe-script'; readonly machine?: string; readonly file: BootFile; readonly url: string }
-  /** iPXE, which asks anew as itself. With a `url` over HTTP, else over TFTP. */
+  /** The client gets iPXE, which then sends its own request. Served over HTTP if there is a `url`, otherwise TFTP. */
   | { readonly kind: 'network-loader'; readonly machine?: string; readonly file: BootFile; readonly url?: string }
-  /** Silence: the firmware goes on to its next boot option, the disk; or what it is told to get there sooner. */
+  /** No offer, so the firmware falls through to the disk; or an offer (`told`) that gets it there sooner. */
   | {
       readonly kind: 'local-disk';
       readonly machine: string;
       readonly told?: Advertisement & { readonly file?: BootFile };
     }
-  /** Silence too, for a machine that somebody has to look at. */
+  /** No offer; the machine needs the operator's attention. */
   | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string };
 
-/** What a machine is to boot. Pure: DHCP, TFTP and HTTP ask it afresh for each packet and get the same answer. */
+/** Decides what a machine boots. It is pure, so DHCP, TFTP and HTTP can call it for each packet and agree. */
 export function decideBoot(client: BootClient, intent: BootIntent, offers: BootOffers): BootDecision {
   if (intent.kind === 'hold') {
     const { machine, reason } = intent;
@@ -63,26 +63,27 @@ export function decideBoot(client: BootClient, intent: BootIntent, offers: BootO
   const rows = bootFilesFor(client).filter(({ source }) => source !== undefined);
   if (rows.length === 0) return hold(`there is no boot file for ${namesOf(client)}${wayOut(client, ': ')}`);
   const file = chooseRow(rows, intent.through);
-  if (file === undefined) return hold(`boot.through is ${intent.through ?? 'auto'}, and it asks as ${asks(client)}`);
+  if (file === undefined)
+    return hold(`boot.through is ${intent.through ?? 'auto'}, but the request came from ${asks(client)}`);
   const { source = 'amd64' } = file;
-  if (offers.ukis[source] === undefined) return hold(`the rack file names no boot.uki.${source}`);
+  if (offers.ukis[source] === undefined) return hold(`boot.uki.${source} is not set in the rack file`);
   const url = `${offers.httpOrigin}/${file.name}`;
   if (file.kind === 'uki') {
     return file.transport === 'http' ? { kind: 'uki-http', ...who, file, url } : { kind: 'uki-tftp', ...who, file };
   }
   if (!offers.kernels?.includes(source)) {
-    return hold(`the UKI for ${source} has no kernel and initrd that iPXE could be given`);
+    return hold(`the UKI for ${source} has no kernel and initrd sections for iPXE`);
   }
   if (file.kind === 'ipxe-script') return { kind: 'ipxe-script', ...who, file, url };
   if (!offers.loaders?.includes(file.name)) {
     return hold(
-      `${namesOf(client)} needs iPXE (${file.name}), which was not found: install Debian’s package ipxe${wayOut(client, ', or ')}`,
+      `${namesOf(client)} needs iPXE (${file.name}), which was not found: install the Debian package ipxe${wayOut(client, ', or ')}`,
     );
   }
   return { kind: 'network-loader', ...who, file, ...(file.transport === 'http' ? { url } : {}) };
 }
 
-/** The row of the way that is wanted; without a wish the one for iPXE, or the whole UKI, or what leads to it. */
+/** Picks the row for the configured method. By default prefers the iPXE script, then the UKI, then the iPXE binary. */
 function chooseRow(rows: readonly BootFile[], through: BootThrough | undefined): BootFile | undefined {
   const first = (...kinds: readonly string[]) => rows.find(({ kind }) => kinds.includes(kind));
   switch (through) {
@@ -97,7 +98,7 @@ function chooseRow(rows: readonly BootFile[], through: BootThrough | undefined):
   }
 }
 
-/** What needs iPXE and finds none is silence, as ever, and so is firmware that fetches nobody knows how. */
+/** Directs a machine to its disk. Sends no offer if a required iPXE is missing or the client's transport is unknown. */
 function toDisk(
   client: BootClient,
   { machine, through }: Extract<BootIntent, { kind: 'local-disk' }>,
@@ -121,7 +122,10 @@ function toDisk(
   return file === undefined ? decision : tell(file.name, file);
 }
 
-/** How it fetches a file. U-Boot tells that by its architecture type alone; of what has no row nobody knows it. */
+/**
+ * The transport that a client downloads with. For U-Boot only the architecture type shows it; without a row it is
+ * unknown.
+ */
 function transportOf(client: BootClient): Transport | undefined {
   switch (client.firmware) {
     case 'uefi-http':
@@ -136,7 +140,7 @@ function transportOf(client: BootClient): Transport | undefined {
   }
 }
 
-/** Whether this file is open to a machine with this decision: what it was told of, and what a script names. */
+/** Whether a decision allows downloading this file: the offered file, or one that the offered script refers to. */
 export function opens(decision: BootDecision, file: BootFile): boolean {
   if (decision.kind === 'hold') return false;
   if (decision.kind === 'local-disk') return decision.told?.file === file;
@@ -145,13 +149,13 @@ export function opens(decision: BootDecision, file: BootFile): boolean {
   return decision.kind === 'ipxe-script' && isPart && file.source === decision.file.source;
 }
 
-/** What an offer says: the name or URL of the boot file, and the class of client that it is for (option 60). */
+/** The content of an offer: the boot file name or URL, and the vendor class (option 60). */
 export interface Advertisement {
   readonly bootFile: string;
   readonly vendorClass: 'PXEClient' | 'HTTPClient';
 }
 
-/** `undefined` where silence is the answer. iPXE takes a URL from an offer for PXE clients, and from no other. */
+/** Returns the offer for a decision, or `undefined` if none is sent. iPXE accepts a URL only from a PXEClient offer. */
 export function advertisementOf(decision: BootDecision): Advertisement | undefined {
   switch (decision.kind) {
     case 'uki-http':
@@ -171,13 +175,13 @@ export function advertisementOf(decision: BootDecision): Advertisement | undefin
   }
 }
 
-/** What the machine was given, as a person would look for it: a URL or a file name; `undefined` for silence. */
+/** The offered URL or file name, for display; `undefined` if nothing is offered. */
 export function offeredBy(decision: BootDecision): string | undefined {
   const bootFile = advertisementOf(decision)?.bootFile;
   return bootFile === undefined || bootFile.startsWith('http://') ? bootFile : `tftp:${bootFile}`;
 }
 
-/** A stranger may boot while the rack is open to strangers; whoever is held for a better reason stays held. */
+/** Lets an unknown machine boot while discovery is open. Machines held for any other reason stay held. */
 export function admitStrangers(intent: BootIntent, isOpen: boolean): BootIntent {
   return isOpen && intent.kind === 'hold' && intent.isStranger ? { kind: 'boot' } : intent;
 }

@@ -6,44 +6,44 @@ import { optionValue } from '../dhcp/option-table.ts';
 import { bytesOfText, textOfBytes } from '../wire-text.ts';
 import { type Architecture, clientArchitecture } from './client-architecture.ts';
 
-/** Which of our two DHCP services was asked: port 67, or 4011 of the PXE specification. */
+/** The service that received the request: DHCP on port 67, or ProxyDHCP on port 4011 (PXE specification). */
 export type DhcpService = 'dhcp' | 'proxyDhcp';
 
-/** What speaks for the machine, and how it fetches its boot file. */
+/** The software that sent the request, and its transport. */
 export type ClientFirmware = 'uefi-http' | 'uefi-pxe' | 'bios-pxe' | 'bios-http' | 'u-boot' | 'ipxe' | 'other';
 
-/** Everything that a boot request tells, computed once. */
+/** The facts extracted from a boot request. */
 export interface BootClient {
   readonly mac: MacAddress;
   /** SMBIOS UUID, lower case; firmware may send none. */
   readonly uuid?: string;
-  /** Option 93 as sent: a list. */
+  /** The list in option 93, as sent. */
   readonly architectures: readonly number[];
   readonly firmware: ClientFirmware;
-  /** Absent when none of `architectures` is one that Talos runs on. */
+  /** Absent if Talos supports none of `architectures`. */
   readonly architecture?: Architecture;
   readonly service: DhcpService;
-  /** PCI vendor and device of the network card, as iPXE tells them: `1af4:1000`. */
+  /** PCI vendor and device ID of the NIC, as iPXE reports them: `1af4:1000`. */
   readonly networkCard?: string;
 }
 
 export type Identification =
   | { readonly kind: 'client'; readonly client: BootClient }
-  /** Not ours: somebody else's packet, and no fault of anybody. */
+  /** Not a boot request. This is not an error. */
   | { readonly kind: 'ignored'; readonly reason: string }
-  /** Ours, but nothing can be done with it. */
+  /** A boot request that cannot be served. */
   | { readonly kind: 'unusable'; readonly reason: string };
 
-/** Who asks for a boot file: a PXE client (option 60 `PXEClient…`) or a UEFI HTTP boot client (`HTTPClient…`). */
+/** Identifies a PXE client (option 60 `PXEClient…`) or a UEFI HTTP boot client (`HTTPClient…`). */
 export function identifyClient(packet: DhcpPacket, service: DhcpService): Identification {
-  if (packet.op !== bootRequest) return { kind: 'ignored', reason: 'a reply of another server' };
+  if (packet.op !== bootRequest) return { kind: 'ignored', reason: 'a reply from another server' };
   const transport = transportOf(packet);
   if (transport === undefined) return { kind: 'ignored', reason: 'not a PXE or HTTP boot client' };
   const mac = macOf(packet);
   if (mac === undefined) return { kind: 'unusable', reason: 'boot client without an Ethernet address' };
   const architectures = architecturesOf(packet);
   if (architectures.length === 0) {
-    return { kind: 'unusable', reason: `boot client ${mac} does not tell its architecture (option 93)` };
+    return { kind: 'unusable', reason: `boot client ${mac} did not send its architecture (option 93)` };
   }
   const uuid = uuidOf(packet);
   const networkCard = networkCardOf(packet);
@@ -78,7 +78,10 @@ function startsWith(bytes: Uint8Array, beginning: Uint8Array): boolean {
   return true;
 }
 
-/** iPXE names itself in option 77, bare or with the length octet of RFC 3004, and newer builds in option 175. */
+/**
+ * iPXE identifies itself in option 77, with or without the length prefix of RFC 3004. Newer builds also send option
+ * 175.
+ */
 function firmwareOf(
   packet: DhcpPacket,
   firmware: 'bios' | 'uefi' | 'u-boot' | 'other',
@@ -101,8 +104,8 @@ function networkCardOf(packet: DhcpPacket): string | undefined {
 }
 
 /**
- * Option 97 as SMBIOS text: type 0, then a GUID whose first three fields are little-endian. Of any other form, or empty
- * as some firmware sends it, it tells no UUID.
+ * Formats option 97 as an SMBIOS UUID: type 0, then a GUID whose first three fields are little-endian. `undefined` for
+ * any other form, including the empty option that some firmware sends.
  */
 export function uuidOf(packet: DhcpPacket): string | undefined {
   const value = packet.options.get(dhcpOption.clientMachineIdentifier);
@@ -110,5 +113,5 @@ export function uuidOf(packet: DhcpPacket): string | undefined {
   return hexText(value, guidLayout);
 }
 
-/** Where the octets of a GUID stand behind the type octet. */
+/** Positions of the GUID's octets, after the type octet. */
 const guidLayout = [4, 3, 2, 1, '-', 6, 5, '-', 8, 7, '-', 9, 10, '-', 11, 12, 13, 14, 15, 16];

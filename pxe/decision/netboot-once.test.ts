@@ -20,7 +20,7 @@ const served = (file: string, change: { complete?: boolean; address?: string } =
 const machineAt = (address: string) => (address === '10.0.0.11' ? 'node-1' : undefined);
 
 describe('NetbootOnce', () => {
-  it('gives an installed machine one boot from the network, and its disk afterwards', async () => {
+  it('gives an installed machine one network boot, then its disk again', async () => {
     const { once } = await site();
     expect(once.intent(installed)).toBe(installed);
     await once.ask('node-1');
@@ -31,25 +31,25 @@ describe('NetbootOnce', () => {
   });
 
   it.each<[string, Event]>([
-    ['a transfer that broke off', served('talos-amd64.efi', { complete: false })],
-    ['the network loader alone', served('undionly.kpxe')],
+    ['an interrupted transfer', served('talos-amd64.efi', { complete: false })],
+    ['the iPXE binary alone', served('undionly.kpxe')],
     ['the kernel without its initrd', served('talos-amd64.linux')],
-    ['what another machine fetched', served('talos-amd64.efi', { address: '10.0.0.12' })],
-  ])('is not used up by %s', async (_, event) => {
+    ['another machine’s download', served('talos-amd64.efi', { address: '10.0.0.12' })],
+  ])('is not consumed by %s', async (_, event) => {
     const { once } = await site();
     await once.ask('node-1');
     await once.note(event, machineAt);
     expect(once.intent(installed)).toEqual(boot);
   });
 
-  it('is used up by the initrd, which iPXE fetches last', async () => {
+  it('is consumed by the initrd, which iPXE downloads last', async () => {
     const { once } = await site();
     await once.ask('node-1');
     await once.note(served('talos-amd64.initrd'), machineAt);
     expect(once.isAsked('node-1')).toBe(false);
   });
 
-  it('survives the process, and so does its use', async () => {
+  it('persists the request and its use across restarts', async () => {
     const { once, again } = await site();
     await once.ask('node-1');
     expect((await again()).intent(installed)).toEqual(boot);
@@ -60,7 +60,7 @@ describe('NetbootOnce', () => {
     expect(last.intent(installed)).toEqual(boot);
   });
 
-  it('lets in nobody who is held', async () => {
+  it('does not admit a held machine', async () => {
     const { once } = await site();
     await once.ask('node-1');
     const held: BootIntent = { kind: 'hold', machine: 'node-1', reason: 'two entries mean it' };

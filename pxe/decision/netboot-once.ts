@@ -3,17 +3,17 @@ import type { Journal } from '../../core/journal/journal.ts';
 import { bootFiles } from './boot-file.ts';
 import type { BootIntent } from './decide-boot.ts';
 
-/** Files after which a machine has all of Talos: the UKI, or the last part that an iPXE script names. */
+/** The files that complete a Talos download: the UKI, or the last file of an iPXE script. */
 const lastFiles = new Set(bootFiles.filter(({ kind }) => kind === 'uki' || kind === 'initrd').map(({ name }) => name));
 
 /**
- * Boots from the network that an operator asked for, each for one boot of an installed machine. The journal has them, so
- * that one is neither lost nor given twice: it is used up when the machine has fetched all of Talos, not by an offer, which
- * firmware may not take. After that the machine is sent to its disk again.
+ * One-time network boots that the operator requested for installed machines. They are journaled, so that none is lost
+ * or granted twice. A request is consumed when the machine has downloaded all of Talos, not by an offer, which firmware
+ * may ignore. The machine then boots from disk again.
  */
 export class NetbootOnce {
   readonly #journal: Pick<Journal, 'entries' | 'append'>;
-  /** Served in this process; their record may be on its way to the disk. */
+  /** Machines served by this process, whose journal record may not be written yet. */
   readonly #served = new Set<string>();
 
   constructor(journal: Pick<Journal, 'entries' | 'append'>) {
@@ -29,19 +29,19 @@ export class NetbootOnce {
     return last?.record.type === 'netboot.asked';
   }
 
-  /** Resolves when it is on the disk. Asking twice is asking once. */
+  /** Requests a network boot and resolves once that is journaled. Idempotent. */
   async ask(machine: string): Promise<void> {
     this.#served.delete(machine);
     if (!this.isAsked(machine)) await this.#journal.append({ type: 'netboot.asked', machine });
   }
 
-  /** What an installed machine is to boot, given what it is to boot otherwise. */
+  /** Overrides an installed machine's usual intent if a network boot is pending. */
   intent(otherwise: BootIntent): BootIntent {
     if (otherwise.kind !== 'local-disk' || !this.isAsked(otherwise.machine)) return otherwise;
     return { kind: 'boot', machine: otherwise.machine };
   }
 
-  /** Takes each event; `machineAt` tells which machine has an address. Resolves when the use is on the disk. */
+  /** Call with every event. `machineAt` maps an address to a machine. Resolves once a consumed request is journaled. */
   async note(event: Event, machineAt: (address: string) => string | undefined): Promise<void> {
     if (event.type !== 'file.served' || !event.complete || !lastFiles.has(event.file)) return;
     const machine = machineAt(event.address);

@@ -3,14 +3,14 @@ import { decodeDhcp } from '../dhcp/decode-dhcp.ts';
 import type { DhcpPacket } from '../dhcp/dhcp-packet.ts';
 import type { BootClient } from './identify-client.ts';
 
-/** The packet in these bytes, which the test knows to be good. */
+/** Decodes a packet that the test knows to be valid. */
 export function packetOf(bytes: Uint8Array): DhcpPacket {
   const decoded = decodeDhcp(bytes);
   if (decoded.kind === 'malformed') throw new Error(decoded.reason);
   return decoded.packet;
 }
 
-/** The packet with some options set, or taken out with `undefined`. */
+/** Copies a packet with some options set, or removed by `undefined`. */
 export function withOptions(packet: DhcpPacket, changes: Readonly<Record<number, Uint8Array | undefined>>): DhcpPacket {
   const options = new Map(packet.options);
   for (const [code, value] of Object.entries(changes)) {

@@ -62,7 +62,7 @@ beforeEach(async () => {
 const ask = async (kind: Parameters<typeof message>[0], client: number, wish?: Wish) =>
   said(await server.answer(message(kind, client, wish)));
 
-/** DISCOVER and REQUEST, as a client does that believes us. */
+/** Sends DISCOVER and REQUEST, like a client that accepts the offer. */
 async function lease(client: number, wish: Wish = {}): Promise<string> {
   const offer = await server.answer(message('discover', client, wish));
   if (offer === undefined) throw new Error('no offer');
@@ -74,7 +74,7 @@ async function lease(client: number, wish: Wish = {}): Promise<string> {
 }
 
 describe('DISCOVER', () => {
-  it('gets an address of the pool with what a client has to know of its network', async () => {
+  it('gets a pool address with the network options', async () => {
     const offer = await server.answer(message('discover', 2));
     expect(offer?.yiaddr).toMatch(/^10\.0\.0\.1[0-9]$/);
     expect([told(offer, 'serverIdentifier'), told(offer, 'subnetMask'), told(offer, 'router')]).toEqual([
@@ -88,19 +88,19 @@ describe('DISCOVER', () => {
     ]);
   });
 
-  it('gets the address of the rack file and the name, where there is a reservation', async () => {
+  it('gets the reserved address and hostname from the rack file', async () => {
     const offer = await server.answer(message('discover', 1, { requestedAddress: '10.0.0.12' }));
     expect([said(offer), told(offer, 'hostName')]).toEqual(['offer 10.0.0.101', 'cp-1']);
   });
 
-  it('gets the address that it asks for, when that is free and in the pool', async () => {
+  it('gets the requested address if it is free and in the pool', async () => {
     expect(await ask('discover', 2, { requestedAddress: '10.0.0.17' })).toBe('offer 10.0.0.17');
     for (const address of ['10.0.0.101', '10.0.0.15', '10.0.0.99', '10.9.9.9', '10.0.0.17']) {
       expect(await ask('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
     }
   });
 
-  it('gets the same address again while it has it, and after it gave it back', async () => {
+  it('gets the same address again, both while bound and after a release', async () => {
     const address = await lease(2);
     expect(await ask('discover', 2)).toBe(`offer ${address}`);
     await ask('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
@@ -108,7 +108,7 @@ describe('DISCOVER', () => {
     expect(await ask('discover', 2)).toBe(`offer ${address}`);
   });
 
-  it('never gets an address that somebody uses, and the next one is tried', async () => {
+  it('skips an address that is in use', async () => {
     inUse = new Set(['10.0.0.10', '10.0.0.11', '10.0.0.12']);
     const given = [await lease(2), await lease(3), await lease(4)];
     for (const address of inUse) expect(given).not.toContain(address);
@@ -117,31 +117,31 @@ describe('DISCOVER', () => {
     expect(events).toContainEqual({ type: 'lease.changed', mac: macOf(1), address: '10.0.0.101', state: 'conflict' });
   });
 
-  it('probes an address once for a client, not again while it has it', async () => {
+  it('does not probe an address again while the client holds it', async () => {
     const address = await lease(2);
     await ask('discover', 2);
     await ask('request', 2, { ciaddr: address });
     expect(probed).toEqual([address]);
   });
 
-  it('repeated while the first is being answered gets the same offer', async () => {
+  it('gets the same offer when repeated during the first search', async () => {
     const both = await Promise.all([ask('discover', 2), ask('discover', 2)]);
     expect(both[0]).toBe(both[1]);
     expect(probed).toHaveLength(1);
   });
 
-  it('gets silence and a word when the pool is used up, and an address again when a lease has run out', async () => {
+  it('gets no offer while the pool is exhausted, and one after a lease expires', async () => {
     const given = new Set<string>();
     for (let client = 10; client < 19; client += 1) given.add(await lease(client));
     expect(given.size).toBe(9);
     expect(given).not.toContain('10.0.0.15');
     expect(await ask('discover', 20)).toBe('silence');
-    expect(events.at(-1)).toMatchObject({ type: 'packet.dropped', reason: 'no address of 10.0.0.0/24 is free' });
+    expect(events.at(-1)).toMatchObject({ type: 'packet.dropped', reason: 'no free address in 10.0.0.0/24' });
     now += 600_001;
     expect(await ask('discover', 20)).toMatch(/^offer/);
   });
 
-  it('leaves addresses for the machines that are awaited, however many others ask', async () => {
+  it('keeps addresses for expected machines regardless of other clients', async () => {
     const awaited = new Set<string>([macOf(1), macOf(2), macOf(3)]);
     await start([home], { count: awaited.size, includes: (client) => awaited.has(client) });
     const taken = [await lease(2)];
@@ -158,7 +158,7 @@ describe('DISCOVER', () => {
     expect(await ask('discover', 40)).toBe('silence');
   });
 
-  it('keeps an offer for its client for a minute, not longer', async () => {
+  it('holds an offer for one minute', async () => {
     const [, address] = (await ask('discover', 2)).split(' ');
     expect(await ask('discover', 3, { requestedAddress: address! })).not.toBe(`offer ${address}`);
     now += 60_001;
@@ -167,7 +167,7 @@ describe('DISCOVER', () => {
 });
 
 describe('REQUEST', () => {
-  it('is acknowledged only when the lease is on the disk', async () => {
+  it('is acknowledged only after the lease is on disk', async () => {
     const { yiaddr } = (await server.answer(message('discover', 2)))!;
     const written = Promise.withResolvers<undefined>();
     const append = files.appendDurably.bind(files);
@@ -186,7 +186,7 @@ describe('REQUEST', () => {
     expect(await files.readText('/leases')).toContain(`"address":"${yiaddr}"`);
   });
 
-  it('gets nothing when the lease cannot be written, and the lease does not count', async () => {
+  it('gets no reply and no lease when the lease cannot be written', async () => {
     const { yiaddr } = (await server.answer(message('discover', 2)))!;
     files.appendDurably = () => Promise.reject(new Error('the disk is full'));
     await expect(
@@ -196,19 +196,19 @@ describe('REQUEST', () => {
     expect(await ask('discover', 3, { requestedAddress: yiaddr })).toBe(`offer ${yiaddr}`);
   });
 
-  it('for another server takes our offer back', async () => {
+  it('for another server withdraws the offer', async () => {
     const { yiaddr } = (await server.answer(message('discover', 2)))!;
     expect(await ask('request', 2, { requestedAddress: yiaddr, serverIdentifier: '10.0.0.2' })).toBe('silence');
     expect(await ask('discover', 3, { requestedAddress: yiaddr })).toBe(`offer ${yiaddr}`);
   });
 
-  it('for an address that was not offered is refused', async () => {
+  it('for an address that was not offered gets a NAK', async () => {
     await ask('discover', 2);
     expect(await ask('request', 2, { requestedAddress: '10.0.0.99', serverIdentifier: serverAddress })).toBe('nak');
     expect(await ask('request', 3, { requestedAddress: '10.0.0.12', serverIdentifier: serverAddress })).toBe('nak');
   });
 
-  it.each(['renewing', 'after a restart of the client'])('%s prolongs the lease', async (how) => {
+  it.each(['renewing', 'rebooting'])('extends the lease when the client is %s', async (how) => {
     const address = await lease(2);
     now += 500_000;
     const wish = how === 'renewing' ? { ciaddr: address } : { requestedAddress: address };
@@ -217,12 +217,12 @@ describe('REQUEST', () => {
     expect(await ask('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
   });
 
-  it('with an address of another network is refused', async () => {
+  it('for an address in another subnet gets a NAK', async () => {
     expect(await ask('request', 2, { requestedAddress: '192.168.1.5' })).toBe('nak');
     expect(await ask('request', 2, { ciaddr: '192.168.1.5' })).toBe('nak');
   });
 
-  it('of a client that we never heard of is left to others, unless its address is somebody else’s', async () => {
+  it('from an unknown client is ignored unless another client holds the address', async () => {
     expect(await ask('request', 2, { requestedAddress: '10.0.0.12' })).toBe('silence');
     expect(await ask('request', 2, { ciaddr: '10.0.0.12' })).toBe('silence');
     const address = await lease(3);
@@ -230,7 +230,7 @@ describe('REQUEST', () => {
     expect(await ask('request', 2, { ciaddr: address })).toBe('nak');
   });
 
-  it('for an old address is refused once the rack file reserves another one', async () => {
+  it('for an old address gets a NAK once the rack file reserves another', async () => {
     const address = await lease(2);
     await start([{ ...home, reservations: [{ mac: macOf(2), address: '10.0.0.102' }] }]);
     expect(await ask('request', 2, { ciaddr: address })).toBe('nak');
@@ -247,7 +247,7 @@ describe('RELEASE, DECLINE and INFORM', () => {
     expect(await ask('discover', 5, { requestedAddress: address })).toBe(`offer ${address}`);
   });
 
-  it('gives nobody a declined address for ten minutes', async () => {
+  it('does not offer a declined address for ten minutes', async () => {
     const address = await lease(2);
     inUse.add(address);
     await ask('decline', 3, { requestedAddress: address, serverIdentifier: serverAddress });
@@ -261,7 +261,7 @@ describe('RELEASE, DECLINE and INFORM', () => {
     expect(await ask('discover', 5, { requestedAddress: address })).toBe(`offer ${address}`);
   });
 
-  it('leaves an address to its machine that was given back in its name, and that it still uses', async () => {
+  it('restores a lease that was released by a forged message and is still in use', async () => {
     const address = await lease(2);
     await ask('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
     inUse.add(address);
@@ -269,7 +269,7 @@ describe('RELEASE, DECLINE and INFORM', () => {
     expect(await ask('request', 2, { ciaddr: address })).toBe(`ack ${address}`);
   });
 
-  it('takes no address away that is declined in the name of its machine while nobody else uses it', async () => {
+  it('ignores a DECLINE when no other host uses the address', async () => {
     const addresses = [await lease(1), await lease(2)];
     for (const [index, requestedAddress] of addresses.entries()) {
       await ask('decline', index + 1, { requestedAddress, serverIdentifier: serverAddress });
@@ -280,7 +280,7 @@ describe('RELEASE, DECLINE and INFORM', () => {
     ]).toEqual(addresses.map((address) => `ack ${address}`));
   });
 
-  it('informs a client with a fixed address, and leases it nothing', async () => {
+  it('answers INFORM without a lease', async () => {
     const reply = await server.answer(message('inform', 2, { ciaddr: '10.0.0.99' }));
     expect([said(reply), reply?.ciaddr, told(reply, 'leaseTime')]).toEqual(['ack', '10.0.0.99', undefined]);
     expect(told(reply, 'router')).toEqual(['10.0.0.254']);
@@ -289,14 +289,14 @@ describe('RELEASE, DECLINE and INFORM', () => {
 });
 
 describe('a relay', () => {
-  it('gets an address of its own network for the client', async () => {
+  it('gets an address in its own subnet for the client', async () => {
     const offer = await server.answer(message('discover', 2, { giaddr: '10.7.0.1' }));
     expect(offer?.yiaddr).toMatch(/^10\.7\.0\.1\d$/);
     expect(offer?.giaddr).toBe('10.7.0.1');
     expect(probed).toEqual([]);
   });
 
-  it('may name another network than its own, by RFC 3527 or RFC 3011', async () => {
+  it('may select another subnet with RFC 3527 or RFC 3011', async () => {
     const link = [encodedOption('relayAgentInformation', [[5, bytesOfIpv4('10.7.0.0')]])];
     const selected = [encodedOption('subnetSelection', '10.7.0.0')];
     const first = await server.answer(message('discover', 2, { giaddr: '10.9.0.1', options: link }));
@@ -309,7 +309,7 @@ describe('a relay', () => {
     expect([...(first?.options ?? [])].at(-1)?.[0]).toBe(82);
   });
 
-  it('alone may say which network: whoever asks directly takes no address of another', async () => {
+  it('is required for subnet selection', async () => {
     const options = [encodedOption('relayAgentInformation', [[5, bytesOfIpv4('10.7.0.0')]])];
     options.push(encodedOption('subnetSelection', '10.7.0.0'));
     expect(await ask('discover', 2, { options })).toMatch(/^offer 10\.0\.0\./);
@@ -318,12 +318,12 @@ describe('a relay', () => {
     expect(told(offer, 'serverIdentifier')).toBe(serverAddress);
   });
 
-  it('gets silence for a network without a pool', async () => {
+  it('gets no reply for a subnet without a pool', async () => {
     expect(await ask('discover', 2, { giaddr: '10.9.0.1' })).toBe('silence');
     expect(events.at(-1)).toMatchObject({ type: 'packet.dropped' });
   });
 
-  it('may stand for us, so that renewals pass it (RFC 5107)', async () => {
+  it('may override the server identifier to receive renewals (RFC 5107)', async () => {
     const options = [encodedOption('relayAgentInformation', [[11, bytesOfIpv4('10.7.0.1')]])];
     const offer = await server.answer(message('discover', 2, { giaddr: '10.7.0.1', options }));
     expect(told(offer, 'serverIdentifier')).toBe('10.7.0.1');
@@ -338,8 +338,8 @@ describe('a relay', () => {
   });
 });
 
-describe('a new start', () => {
-  it('knows every lease', async () => {
+describe('a restart', () => {
+  it('keeps every lease', async () => {
     const [mine, other] = [await lease(2), await lease(3)];
     await start();
     expect(await ask('request', 2, { ciaddr: mine })).toBe(`ack ${mine}`);

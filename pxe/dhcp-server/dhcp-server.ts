@@ -16,11 +16,11 @@ import { leaseOptions } from './lease-options.ts';
 import type { LeaseStore } from './lease-store.ts';
 import type { ProbeConflict } from './probe-lease-conflict.ts';
 
-/** How long an offered address is kept for a client that may take it. */
+/** How long an offered address is held for the client. */
 const offerTime: Millis = seconds(60);
-/** How long an address is left alone that somebody uses without a lease, or that a client declined. */
+/** How long a declined or conflicting address is kept out of the pool. */
 const conflictTime: Millis = minutes(10);
-/** Addresses tried for one client when each turns out to be in use. */
+/** Maximum number of addresses probed for one DISCOVER. */
 const probesPerDiscover = 5;
 
 export interface DhcpServerOptions {
@@ -30,7 +30,7 @@ export interface DhcpServerOptions {
   readonly probe: ProbeConflict;
   readonly clock: Pick<Clock, 'now'>;
   readonly emit: Emit;
-  /** Machines that addresses are kept for, however many others ask; without it whoever comes first is served first. */
+  /** Machines that addresses are kept free for. Without it, the pool is first come, first served. */
   readonly awaited?: AwaitedClients;
 }
 
@@ -39,7 +39,7 @@ export interface AwaitedClients {
   includes(client: MacAddress): boolean;
 }
 
-/** The network, the client, and what else is the same for all answers to one request. */
+/** The context shared by all handlers of one request. */
 interface Asking {
   readonly request: DhcpPacket;
   readonly client: MacAddress;
@@ -48,32 +48,32 @@ interface Asking {
 }
 
 /**
- * The DHCP server of an isolated network (RFC 2131 section 4.3): hands out addresses, and with them the boot file where
- * there is one. An address is probed before it is offered to somebody new, and a lease is on the disk before its ACK.
+ * A DHCP server for an isolated network (RFC 2131 section 4.3). Assigns addresses, along with a boot file if there is
+ * one. An address is probed before it is offered to a new client, and a lease is on disk before its ACK.
  */
 export class DhcpServer {
   readonly #options: DhcpServerOptions;
-  readonly #book: LeaseBook;
-  /** Clients for which an address is being looked for: a repeated DISCOVER joins the search of the first. */
+  readonly #leases: LeaseBook;
+  /** Address searches in progress, by client. A repeated DISCOVER joins the first one's search. */
   readonly #searches = new Map<string, Promise<number | undefined>>();
-  /** Awaited clients that have come. */
-  readonly #come = new Set<string>();
+  /** Expected clients that have sent a request. */
+  readonly #arrived = new Set<string>();
 
   constructor(options: DhcpServerOptions) {
     this.#options = options;
-    this.#book = new LeaseBook(options.store.leases);
+    this.#leases = new LeaseBook(options.store.leases);
   }
 
-  /** The reply, or `undefined` for silence. Rejects when a lease could not be written to the disk. */
+  /** Returns the reply, or `undefined` if none is sent. Rejects if a lease could not be written to disk. */
   async answer(request: DhcpPacket, boot?: BootFields): Promise<DhcpPacket | undefined> {
     const client = macOf(request);
     const network = networkOfRequest(request, this.#options.networks, this.#options.serverAddress);
     if (client === undefined) {
-      this.#drop(request, 'a client without an Ethernet address');
+      this.#drop(request, 'the client has no Ethernet address');
       return undefined;
     }
     if (network === undefined) {
-      this.#drop(request, 'there is no pool for the network that it comes from');
+      this.#drop(request, 'no pool is configured for the subnet of the client');
       return undefined;
     }
     const asking = { request, client, network, boot };
@@ -103,74 +103,78 @@ export class DhcpServer {
     }
     const address = await search;
     if (address === undefined) {
-      this.#drop(request, `no address of ${network.options.subnet} is free`);
+      this.#drop(request, `no free address in ${network.options.subnet}`);
       return undefined;
     }
     return this.#grant(asking, dhcpMessage.offer, address);
   }
 
-  /** An address for the client, kept for it; one that is not known to be the client's own is probed first. */
+  /** Finds an address and holds it for the client. An address that the client does not already hold is probed first. */
   async #findAddress({ client, request, network }: Asking): Promise<number | undefined> {
     const requested = optionValue(request.options, 'requestedAddress');
     for (let tries = 0; tries < probesPerDiscover; tries += 1) {
       const now = this.#now();
       const wish = requested === undefined ? undefined : parseIpv4(requested);
-      const address = this.#book.choose(client, wish, network, now);
+      const address = this.#leases.choose(client, wish, network, now);
       if (address === undefined || !this.#mayTake(client, network, now)) return undefined;
-      const known = this.#book.at(address);
+      const known = this.#leases.at(address);
       const isHeld = known?.client === client && known.until > now && known.state !== 'released';
       if (isHeld && known.state === 'bound') return address;
-      this.#book.put({ client, address, state: 'offered', until: now + offerTime });
-      // Nobody behind a router answers ARP.
+      this.#leases.put({ client, address, state: 'offered', until: now + offerTime });
+      // ARP cannot probe hosts behind a router.
       if (isHeld || !this.#isOwnSegment(network) || !(await this.#options.probe(renderIpv4(address), client)))
         return address;
       if (known?.state === 'released') await this.#restore(known, network);
-      else await this.#conflict(client, address);
+      else await this.#markConflict(client, address);
     }
     return undefined;
   }
 
-  /** Anybody can invent clients until the pool is used up: the last addresses are for those who are awaited, and half of them at most. */
+  /**
+   * Whether a client may take an address. Forged clients could exhaust the pool, so the last addresses, at most half of
+   * it, are kept for expected machines.
+   */
   #mayTake(client: MacAddress, network: LeaseNetwork, now: number): boolean {
     const { awaited } = this.#options;
     if (awaited === undefined) return true;
-    if (!this.#come.has(client) && awaited.includes(client)) this.#come.add(client);
-    const lease = this.#book.of(client, network);
-    if (this.#come.has(client) || (lease !== undefined && lease.until > now && lease.state !== 'released')) return true;
+    if (!this.#arrived.has(client) && awaited.includes(client)) this.#arrived.add(client);
+    const lease = this.#leases.of(client, network);
+    if (this.#arrived.has(client) || (lease !== undefined && lease.until > now && lease.state !== 'released'))
+      return true;
     const half = Math.floor((network.last - network.first + 1) / 2);
-    return this.#book.hasSpare(network, Math.min(awaited.count - network.reserved.size, half), this.#come, now);
+    return this.#leases.hasSpare(network, Math.min(awaited.count - network.reserved.size, half), this.#arrived, now);
   }
 
-  /** RFC 2131 section 4.3.2: after an OFFER (with option 54), after a restart (with option 50), and renewals (ciaddr). */
+  /** Handles a REQUEST (RFC 2131 section 4.3.2): SELECTING (option 54), INIT-REBOOT (option 50) or renewal (ciaddr). */
   async #request(asking: Asking): Promise<DhcpPacket | undefined> {
     const { request, client, network } = asking;
     const chosen = optionValue(request.options, 'serverIdentifier');
-    const lease = this.#book.of(client, network);
-    if (chosen !== undefined && !this.#isUs(request, chosen)) {
-      if (lease?.state === 'offered') this.#book.forget(lease.address);
+    const lease = this.#leases.of(client, network);
+    if (chosen !== undefined && !this.#isThisServer(request, chosen)) {
+      if (lease?.state === 'offered') this.#leases.forget(lease.address);
       return undefined;
     }
     const renewed = request.ciaddr === noAddress ? undefined : request.ciaddr;
     const address = parseIpv4(renewed ?? optionValue(request.options, 'requestedAddress') ?? '');
     if (address === undefined) return undefined;
-    if (!subnetContains(network.subnet, address)) return this.#refuse(asking, 'the address is of another network');
+    if (!subnetContains(network.subnet, address)) return this.#nak(asking, 'address is in another subnet');
 
     const now = this.#now();
-    const isOpen = (one: number) => this.#book.isOpenTo(client, one, network, now);
+    const isOpen = (one: number) => this.#leases.isOpenTo(client, one, network, now);
     const reserved = network.reserved.get(client)?.address;
     const own = reserved !== undefined && isOpen(reserved) ? reserved : lease?.address;
     if (address === own && isOpen(address)) return this.#bind(asking, address);
-    // Of a client that we never heard of, another server may know; but not when its address is somebody else's here.
+    // Ignore an unknown client, which another server may know, unless its address is leased to another client here.
     const isStranger = chosen === undefined && own === undefined;
-    const holder = this.#book.at(address);
+    const holder = this.#leases.at(address);
     if (isStranger && (holder === undefined || holder.until <= now || holder.state === 'released')) return undefined;
-    return this.#refuse(asking, 'the address is not the one of this client');
+    return this.#nak(asking, 'address is not assigned to this client');
   }
 
   async #bind(asking: Asking, address: number): Promise<DhcpPacket> {
     const { client, network } = asking;
     const now = this.#now();
-    const before = this.#book.of(client, network);
+    const before = this.#leases.of(client, network);
     const isRenewal = before?.address === address && before.state === 'bound' && before.until > now;
     const lease: Lease = { client, address, state: 'bound', until: now + network.options.leaseTime };
     const left = before !== undefined && before.address !== address ? before : undefined;
@@ -178,46 +182,46 @@ export class DhcpServer {
     if (left?.state === 'bound') {
       const released: Lease = { ...left, state: 'released', until: now };
       writes.push(this.#options.store.commit(released));
-      this.#book.put(released);
+      this.#leases.put(released);
     }
     await Promise.all(writes);
-    this.#book.put(lease);
-    this.#tell(client, address, isRenewal ? 'renewed' : 'given');
+    this.#leases.put(lease);
+    this.#emitLeaseChange(client, address, isRenewal ? 'renewed' : 'given');
     return this.#grant(asking, dhcpMessage.ack, address);
   }
 
   async #release({ client, request }: Asking): Promise<undefined> {
     const address = parseIpv4(request.ciaddr) ?? 0;
-    const lease = this.#book.at(address);
+    const lease = this.#leases.at(address);
     if (lease?.client !== client || lease.state !== 'bound') return;
     const released: Lease = { ...lease, state: 'released', until: this.#now() };
     await this.#options.store.commit(released);
-    this.#book.put(released);
-    this.#tell(client, address, 'released');
+    this.#leases.put(released);
+    this.#emitLeaseChange(client, address, 'released');
   }
 
-  /** Whoever gave an address back and uses it still did not give it back: anybody can do that in his name. */
+  /** Restores a released lease whose address is still in use. The RELEASE may have been forged. */
   async #restore({ client, address }: Lease, network: LeaseNetwork): Promise<void> {
     const lease: Lease = { client, address, state: 'bound', until: this.#now() + network.options.leaseTime };
-    this.#book.put(lease);
-    this.#tell(client, address, 'renewed');
+    this.#leases.put(lease);
+    this.#emitLeaseChange(client, address, 'renewed');
     await this.#options.store.commit(lease);
   }
 
   async #decline({ client, request, network }: Asking): Promise<undefined> {
     const address = parseIpv4(optionValue(request.options, 'requestedAddress') ?? '') ?? 0;
     const chosen = optionValue(request.options, 'serverIdentifier');
-    if (chosen !== undefined && !this.#isUs(request, chosen)) return;
-    // Only who has an address may say that it is not to be used, and anybody can say it in his name.
-    if (this.#book.at(address)?.client !== client) return;
+    if (chosen !== undefined && !this.#isThisServer(request, chosen)) return;
+    // Only the holder may decline an address. The message can be forged, so a probe must confirm the conflict.
+    if (this.#leases.at(address)?.client !== client) return;
     if (this.#isOwnSegment(network) && !(await this.#options.probe(renderIpv4(address), client))) {
-      this.#drop(request, `${renderIpv4(address)} was declined, and nobody else uses it`);
+      this.#drop(request, `${renderIpv4(address)} was declined, but no other host uses it`);
       return;
     }
-    await this.#conflict(client, address);
+    await this.#markConflict(client, address);
   }
 
-  /** For a client with an address of its own: the options, without an address and without a lease. */
+  /** Answers a client that already has an address with the options only, without a lease. */
   #inform({ request, client, network, boot }: Asking): DhcpPacket | undefined {
     if (request.ciaddr === noAddress) return undefined;
     return frameReply(request, {
@@ -229,10 +233,10 @@ export class DhcpServer {
     });
   }
 
-  async #conflict(client: string, address: number): Promise<void> {
+  async #markConflict(client: string, address: number): Promise<void> {
     const lease: Lease = { client, address, state: 'conflict', until: this.#now() + conflictTime };
-    this.#book.put(lease);
-    this.#tell(client, address, 'conflict');
+    this.#leases.put(lease);
+    this.#emitLeaseChange(client, address, 'conflict');
     await this.#options.store.commit(lease);
   }
 
@@ -247,7 +251,7 @@ export class DhcpServer {
     });
   }
 
-  #refuse({ request }: Asking, why: string): DhcpPacket {
+  #nak({ request }: Asking, why: string): DhcpPacket {
     return frameReply(request, {
       message: dhcpMessage.nak,
       serverIdentifier: this.#identifierFor(request),
@@ -255,13 +259,13 @@ export class DhcpServer {
     });
   }
 
-  /** A relay may want to stand for us, so that renewals pass it too (RFC 5107). */
+  /** The server identifier, which a relay may override so that renewals pass through it (RFC 5107). */
   #identifierFor(request: DhcpPacket): string {
     const override = relayOptionOf(request, relayOption.serverIdentifierOverride);
     return override?.length === 4 ? ipv4OfBytes(override) : this.#options.serverAddress;
   }
 
-  #isUs(request: DhcpPacket, identifier: string): boolean {
+  #isThisServer(request: DhcpPacket, identifier: string): boolean {
     return identifier === this.#options.serverAddress || identifier === this.#identifierFor(request);
   }
 
@@ -269,7 +273,7 @@ export class DhcpServer {
     this.#options.emit({ type: 'packet.dropped', from: macOfBytes(chaddr), reason });
   }
 
-  #tell(mac: string, address: number, state: 'given' | 'renewed' | 'released' | 'conflict'): void {
+  #emitLeaseChange(mac: string, address: number, state: 'given' | 'renewed' | 'released' | 'conflict'): void {
     this.#options.emit({ type: 'lease.changed', mac, address: renderIpv4(address), state });
   }
 

@@ -2,7 +2,7 @@ import { subnetContains } from '../../core/values/ipv4.ts';
 import type { Lease } from './lease.ts';
 import type { LeaseNetwork } from './lease-network.ts';
 
-/** Who has, had or is offered which address. */
+/** The in-memory table of current, past and offered leases. */
 export class LeaseBook {
   readonly #byAddress = new Map<number, Lease>();
   readonly #byClient = new Map<string, Set<number>>();
@@ -11,7 +11,7 @@ export class LeaseBook {
     for (const lease of leases) this.put(lease);
   }
 
-  /** Writes a lease down in place of what was known of its address. */
+  /** Stores a lease, replacing any other for its address. */
   put(lease: Lease): void {
     this.forget(lease.address);
     if (lease.state !== 'conflict') {
@@ -35,7 +35,10 @@ export class LeaseBook {
     return this.#byAddress.get(address);
   }
 
-  /** The client's newest lease in a network, whatever its state and age; never a conflict, which is nobody's lease. */
+  /**
+   * The client's newest lease in a subnet, in any state and even if expired. Conflicts belong to no client and are
+   * excluded.
+   */
   of(client: string, { subnet }: LeaseNetwork): Lease | undefined {
     let newest: Lease | undefined;
     for (const address of this.#byClient.get(client) ?? []) {
@@ -45,7 +48,9 @@ export class LeaseBook {
     return newest;
   }
 
-  /** Whether the client may be given this address now: it lies where it may, and nobody else has it. */
+  /**
+   * Whether the client may have this address now: it is in the pool or reserved for it, and no other client holds it.
+   */
   isOpenTo(client: string, address: number, network: LeaseNetwork, now: number): boolean {
     const reservation = network.reserved.get(client);
     const isOwn = reservation?.address === address;
@@ -53,7 +58,7 @@ export class LeaseBook {
     return isFree(this.#byAddress.get(address), client, now);
   }
 
-  /** Whether more than `kept` addresses of the pool are free, less those that some of `keptFor` have by now. */
+  /** Whether more than `kept` pool addresses are free. Addresses held by clients in `keptFor` count as free. */
   hasSpare(network: LeaseNetwork, kept: number, keptFor: ReadonlySet<string>, now: number): boolean {
     let spare = -kept;
     for (let address = network.first; address <= network.last && spare <= 0; address += 1) {
@@ -65,9 +70,9 @@ export class LeaseBook {
   }
 
   /**
-   * The address for a client, as RFC 2131 section 4.3.1 ranks them: the one reserved for it, the one it has or had, the
-   * one it asks for, one that nobody ever had, and at last the one whose lease ended longest ago. Where the search for an
-   * unused address begins follows from the client, so that it is the same one even when the lease file was lost.
+   * Chooses an address in the order of RFC 2131 section 4.3.1: the client's reservation, its current or previous
+   * address, the requested one, a never-used one, and finally the one that expired longest ago. The search for an
+   * unused address starts at a hash of the client, so it gets the same address even if the lease file is lost.
    */
   choose(client: string, requested: number | undefined, network: LeaseNetwork, now: number): number | undefined {
     const wishes = [network.reserved.get(client)?.address, this.of(client, network)?.address, requested];

@@ -10,7 +10,7 @@ export interface Wish {
   readonly options?: readonly (readonly [number, Uint8Array])[];
 }
 
-/** A message of a DHCP client, for tests. `client` is the last octet of its MAC address. */
+/** Builds a DHCP client message. `client` is the last octet of its MAC address. */
 export function message(kind: keyof typeof dhcpMessage, client: number, wish: Wish = {}): DhcpPacket {
   const optional = <Name extends OptionName>(name: Name, value: OptionValue<Name> | undefined) =>
     value === undefined ? [] : [encodedOption(name, value)];
@@ -37,7 +37,7 @@ export function message(kind: keyof typeof dhcpMessage, client: number, wish: Wi
   };
 }
 
-/** What a reply says, in short: `offer 10.0.0.10`, `nak`, `silence`. */
+/** Summarizes a reply: `offer 10.0.0.10`, `nak`, `silence`. */
 export function said(reply: DhcpPacket | undefined): string {
   if (reply === undefined) return 'silence';
   const type = messageTypeOf(reply);
@@ -45,6 +45,6 @@ export function said(reply: DhcpPacket | undefined): string {
   return reply.yiaddr === noAddress ? name : `${name} ${reply.yiaddr}`;
 }
 
-/** A value of a reply by the name of its option. */
+/** Reads an option of a reply by name. */
 export const told = <Name extends OptionName>(reply: DhcpPacket | undefined, name: Name) =>
   reply === undefined ? undefined : optionValue(reply.options, name);

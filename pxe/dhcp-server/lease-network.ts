@@ -7,36 +7,36 @@ import { ipv4OfBytes } from '../dhcp/ipv4-bytes.ts';
 import { optionValue } from '../dhcp/option-table.ts';
 import { relayOptionOf } from '../dhcp/relay-option-of.ts';
 
-/** One subnet in which we hand out addresses: the one of our interface, or one behind a relay. Addresses are dotted quads. */
+/** A subnet in which addresses are leased: the local one, or one behind a relay. Addresses are dotted quads. */
 export interface LeaseNetworkOptions {
   /** Such as `10.20.0.0/24`. */
   readonly subnet: string;
   /** First and last address of the pool, both in the subnet. */
   readonly pool: { readonly first: string; readonly last: string };
-  /** Addresses that are kept for one machine each; they may lie in the pool. */
+  /** Static reservations. They may be inside the pool. */
   readonly reservations?: readonly { readonly mac: MacAddress; readonly address: string; readonly hostName?: string }[];
-  /** Never given to anybody: our own address, the gateway, a VIP. */
+  /** Addresses that are never leased, such as the server's own, the gateway and the VIP. */
   readonly excluded?: readonly string[];
   readonly gateway?: string;
   readonly nameservers?: readonly string[];
-  /** Literal addresses: DHCP carries no names here. */
+  /** IP addresses only: the DHCP option cannot carry hostnames. */
   readonly timeServers?: readonly string[];
   readonly domainName?: string;
   readonly leaseTime: Millis;
 }
 
-/** The same, ready to be asked for each packet. */
+/** A subnet's options, parsed for per-packet lookups. */
 export interface LeaseNetwork {
   readonly options: LeaseNetworkOptions;
   readonly subnet: Ipv4Subnet;
   readonly first: number;
   readonly last: number;
   readonly reserved: ReadonlyMap<string, { readonly address: number; readonly hostName?: string }>;
-  /** Addresses that nobody gets from the pool. */
+  /** Addresses excluded from the pool. */
   readonly withheld: ReadonlySet<number>;
 }
 
-/** Reads the texts once. They come from a rack file that was checked; what is no address here is left out. */
+/** Parses a subnet's options. They come from a validated rack file; invalid addresses are skipped. */
 export function leaseNetwork(options: LeaseNetworkOptions): LeaseNetwork {
   const subnet = parseIpv4Subnet(options.subnet) ?? { network: 0, prefixLength: 32 };
   const reserved = new Map(
@@ -66,9 +66,10 @@ export function leaseNetwork(options: LeaseNetworkOptions): LeaseNetwork {
 }
 
 /**
- * The subnet that the client is in. Behind a relay: the one that the relay or the client tells (RFC 3527, RFC 3011), else
- * that of the relay's address. A client that renews asks us directly, also from behind a relay: it is in the subnet of
- * its address. Everybody else is in ours, whatever he says: he would take the addresses of others.
+ * Determines the client's subnet. For a relayed request it is the selected one (RFC 3527, RFC 3011), or else that of
+ * the relay's address. Renewals arrive directly, even from behind a relay, and belong to the subnet of the client's
+ * address. All other clients are in the local subnet whatever they claim, so that they cannot take other subnets'
+ * addresses.
  */
 export function networkOfRequest(
   request: DhcpPacket,

@@ -2,7 +2,7 @@ import { renderIpv4 } from '../../core/values/ipv4.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
 import type { LeaseNetwork } from './lease-network.ts';
 
-/** What a client has to know of its network (RFC 2132), with the lease times when it is given an address. */
+/** Builds the network options for a client (RFC 2132), with the lease times if it is given an address. */
 export function leaseOptions(network: LeaseNetwork, client: string, leaseSeconds: number | undefined) {
   const { options, subnet } = network;
   const mask = subnet.prefixLength === 0 ? 0 : (2 ** 32 - 2 ** (32 - subnet.prefixLength)) >>> 0;
@@ -12,7 +12,7 @@ export function leaseOptions(network: LeaseNetwork, client: string, leaseSeconds
       ? []
       : [
           encodedOption('leaseTime', leaseSeconds),
-          // RFC 2131 section 4.4.5: half of the lease, and seven eighths.
+          // T1 is half of the lease time and T2 seven eighths (RFC 2131 section 4.4.5).
           encodedOption('renewalTime', Math.floor(leaseSeconds / 2)),
           encodedOption('rebindingTime', Math.floor((leaseSeconds * 7) / 8)),
         ];

@@ -14,7 +14,7 @@ const byAddress = (store: LeaseStore) => new Map([...store.leases].map((one) => 
 const reopened = async (files: MemoryFiles) => byAddress(await LeaseStore.open('/leases', files));
 
 describe('LeaseStore', () => {
-  it('knows after a new start the last thing that was written of each address', async () => {
+  it('loads the last record of each address after a restart', async () => {
     const files = new MemoryFiles();
     const store = await LeaseStore.open('/leases', files);
     await store.commit(lease(1));
@@ -28,7 +28,7 @@ describe('LeaseStore', () => {
     );
   });
 
-  it('writes together what comes at the same time, and what arrives while a write is under way', async () => {
+  it('batches concurrent commits and those that arrive during a write', async () => {
     const files = new MemoryFiles();
     const store = await LeaseStore.open('/leases', files);
     const later: Promise<void>[] = [];
@@ -45,7 +45,7 @@ describe('LeaseStore', () => {
     expect((await reopened(files)).size).toBe(150);
   });
 
-  it('drops half a line that a crash left, and writes the file anew before anything is added', async () => {
+  it('drops a torn last line and rewrites the file before appending', async () => {
     const files = new MemoryFiles();
     await (await LeaseStore.open('/leases', files)).commit(lease(1));
     await files.appendDurably('/leases', '{"address":"10.0');
@@ -55,7 +55,7 @@ describe('LeaseStore', () => {
     expect((await files.readText('/leases'))?.split('\n')).toHaveLength(3);
   });
 
-  it('goes on after a write that failed half-way, without what failed', async () => {
+  it('continues after a partial write, without the failed lease', async () => {
     const files = new MemoryFiles();
     const store = await LeaseStore.open('/leases', files);
     await store.commit(lease(1));
@@ -70,7 +70,7 @@ describe('LeaseStore', () => {
     expect([...(await reopened(files)).keys()]).toEqual([0x0a000001, 0x0a000003]);
   });
 
-  it('takes out of a long file what says nothing any more', async () => {
+  it('compacts a long file', async () => {
     const files = new MemoryFiles();
     const store = await LeaseStore.open('/leases', files);
     await Promise.all(Array.from({ length: 10_100 }, (_, until) => store.commit(lease(1, until))));
@@ -80,13 +80,13 @@ describe('LeaseStore', () => {
   });
 
   it.each([
-    ['not json', 'it is not JSON'],
-    ['7', 'it is not a lease'],
-    ['{"address":"10.0.0.300"}', 'address is no IPv4 address'],
-    ['{"address":"10.0.0.3","client":"x y"}', 'client is no hardware address'],
-    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"lost"}', 'state is none of'],
-    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"bound","until":"soon"}', 'until is no time'],
-  ])('refuses a broken line with its place: %s', async (line, why) => {
+    ['not json', 'invalid JSON'],
+    ['7', 'not a lease object'],
+    ['{"address":"10.0.0.300"}', 'address is not an IPv4 address'],
+    ['{"address":"10.0.0.3","client":"x y"}', 'client is not a MAC address'],
+    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"lost"}', 'state must be one of'],
+    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"bound","until":"soon"}', 'until is not a timestamp'],
+  ])('rejects an invalid line with its line number: %s', async (line, why) => {
     const files = new MemoryFiles();
     await (await LeaseStore.open('/leases', files)).commit(lease(1));
     await files.appendDurably('/leases', `${line}\n`);
@@ -96,7 +96,7 @@ describe('LeaseStore', () => {
     });
   });
 
-  it('answers any text with leases or that fault', async () => {
+  it('returns leases or the fault for any text', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string(), async (text) => {
         const files = new MemoryFiles();

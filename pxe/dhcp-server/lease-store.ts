@@ -5,32 +5,32 @@ import type { Lease } from './lease.ts';
 
 type LeaseFiles = Pick<Files, 'readText' | 'openAppend' | 'writeAtomically'>;
 
-/** Lines that say nothing any more are taken out when there are this many more of them than leases. */
+/** The file is compacted once it has this many more lines than leases. */
 const sparedLines = 10_000;
 
 const broken = defineFault<{ path: string; line: number; why: string }>('pxe/lease-file-broken', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path, line, why }) => `The lease file ${path} is broken at line ${line}: ${why}`,
+  title: ({ path, line, why }) => `The lease file ${path} is corrupt at line ${line}: ${why}`,
   state: () => 'No boot service was started; the file was not changed.',
   remedy: ({ path }) =>
-    `Restore ${path} from a backup, or move it away: machines then get addresses anew, and each is probed before it is offered.`,
+    `Restore ${path} from a backup, or move it aside. Machines then get new leases, and each address is probed before it is offered.`,
 });
 
 /**
- * The leases on disk: one JSON object a line, the last one of an address counts. What arrives while a write is under way
- * goes into the next one together, so the cost of flushing is shared (group commit).
+ * The lease file: one JSON object per line, where the last line for an address wins. Commits that arrive during a write
+ * are batched into the next one and share its flush (group commit).
  */
 export class LeaseStore {
   readonly #path: string;
   readonly #files: LeaseFiles;
-  /** What the file says, for the rewrite. */
+  /** The leases in the file, kept for compaction. */
   readonly #leases: Map<number, Lease>;
   #lines: number;
   #pending: { readonly lease: Lease; readonly settle: PromiseWithResolvers<undefined> }[] = [];
   #writing: Promise<void> | undefined;
   #file: AppendableFile | undefined;
-  /** After a failed write the file may end in half a line, behind which nothing may be added. */
+  /** After a failed write the file may end in a partial line and must be rewritten before the next append. */
   #isTorn = false;
 
   private constructor(path: string, files: LeaseFiles, leases: Map<number, Lease>, lines: number) {
@@ -40,7 +40,10 @@ export class LeaseStore {
     this.#lines = lines;
   }
 
-  /** Reads it; a half-written last line, left by a crash, was never acknowledged to anybody and is dropped. Fault `pxe/lease-file-broken`. */
+  /**
+   * Reads the lease file. A partial last line left by a crash was never acknowledged and is dropped. Fault
+   * `pxe/lease-file-broken`.
+   */
   static async open(path: string, files: LeaseFiles): Promise<LeaseStore> {
     const text = (await files.readText(path)) ?? '';
     const lines = text.split('\n');
@@ -62,7 +65,7 @@ export class LeaseStore {
     return this.#leases.values();
   }
 
-  /** Resolves when the lease is on the disk; rejects when it could not be written, and then it counts for nothing. */
+  /** Resolves once the lease is on disk. Rejects if the write fails, and the lease is then discarded. */
   commit(lease: Lease): Promise<void> {
     const settle = Promise.withResolvers<undefined>();
     this.#pending.push({ lease, settle });
@@ -70,14 +73,14 @@ export class LeaseStore {
     return settle.promise;
   }
 
-  /** Resolves when nothing is being written any more. */
+  /** Waits for pending writes and closes the file. */
   async close(): Promise<void> {
     await this.#writing;
     await this.#closeFile();
   }
 
   async #write(): Promise<void> {
-    // A turn later, so that all leases of one burst of datagrams go into the first write already.
+    // Yield once, so that all leases from one burst of datagrams go into the first write.
     await Promise.resolve();
     while (this.#pending.length > 0) {
       const batch = this.#pending;
@@ -110,7 +113,7 @@ export class LeaseStore {
     for (const lease of batch) this.#leases.set(lease.address, lease);
   }
 
-  /** The file that is written anew is another one under the same name. */
+  /** Closes the append handle. A rewrite replaces the file, so the handle must be reopened. */
   async #closeFile(): Promise<void> {
     const file = this.#file;
     this.#file = undefined;
@@ -123,20 +126,20 @@ const states: readonly string[] = ['bound', 'released', 'conflict'];
 const lineOf = ({ address, client, state, until }: Lease): string =>
   `{"address":"${renderIpv4(address)}","client":"${client}","state":"${state}","until":${until}}\n`;
 
-/** The lease of a line, or what is wrong with it. */
+/** Parses one line. Returns the lease or an error message. */
 function parseLease(line: string): Lease | string {
   let value: unknown;
   try {
     value = JSON.parse(line);
   } catch {
-    return 'it is not JSON';
+    return 'invalid JSON';
   }
-  if (typeof value !== 'object' || value === null) return 'it is not a lease';
+  if (typeof value !== 'object' || value === null) return 'not a lease object';
   const { address, client, state, until } = value as Record<string, unknown>;
   const number = typeof address === 'string' ? parseIpv4(address) : undefined;
-  if (number === undefined) return 'address is no IPv4 address';
-  if (typeof client !== 'string' || !/^[0-9a-f:]+$/.test(client)) return 'client is no hardware address';
-  if (typeof state !== 'string' || !states.includes(state)) return `state is none of ${states.join(', ')}`;
-  if (typeof until !== 'number') return 'until is no time in milliseconds since 1970';
+  if (number === undefined) return 'address is not an IPv4 address';
+  if (typeof client !== 'string' || !/^[0-9a-f:]+$/.test(client)) return 'client is not a MAC address';
+  if (typeof state !== 'string' || !states.includes(state)) return `state must be one of ${states.join(', ')}`;
+  if (typeof until !== 'number') return 'until is not a timestamp in milliseconds since 1970';
   return { address: number, client, state: state as Lease['state'], until };
 }

@@ -1,16 +1,19 @@
 /**
- * - `offered`: shown to a client, which may yet take another server's. Known to this process alone.
- * - `bound`: the client uses it until `until`.
- * - `released`: the client gave it back; it gets the same again as long as nobody else needs it.
- * - `conflict`: somebody uses it who did not get it from us; nobody is given it until `until`.
+ * - `offered`: offered to a client, which may still choose another server. Not persisted.
+ * - `bound`: in use by the client until `until`.
+ * - `released`: released by the client, which gets it again unless another client needs it.
+ * - `conflict`: in use by a host without a lease. Not offered before `until`.
  */
 export type LeaseState = 'offered' | 'bound' | 'released' | 'conflict';
 
 export interface Lease {
-  /** The client's hardware address (decision 21): `52:54:00:12:34:56`. */
+  /**
+   * The client's MAC address, such as `52:54:00:12:34:56`. Option 61 is not used, because firmware, iPXE and Talos each
+   * send a different identifier and one machine would take several leases.
+   */
   readonly client: string;
   readonly address: number;
   readonly state: LeaseState;
-  /** Milliseconds since 1970: leases outlive the process. */
+  /** Expiry in milliseconds since 1970. Wall-clock time, because leases outlive the process. */
   readonly until: number;
 }

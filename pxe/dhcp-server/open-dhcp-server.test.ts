@@ -13,7 +13,7 @@ import { openDhcpServer } from './open-dhcp-server.ts';
 
 const serverAddress = '10.98.0.1';
 
-/** A network with one DHCP server, which offers this address to whoever asks. */
+/** A network with one DHCP server that offers this address to every client. */
 class LanWithServer extends FakeNetwork {
   readonly #listeners: UdpOptions[] = [];
   asked = 0;
@@ -63,17 +63,17 @@ const open = (network: FakeNetwork, besideOthers = false, emit: Emit = () => und
   });
 
 describe('openDhcpServer', () => {
-  it('refuses to be the second DHCP server, and leaves nothing open', async () => {
+  it('refuses to start next to another DHCP server and leaves no socket open', async () => {
     const network = new LanWithServer('10.98.0.2', '10.98.0.77');
     await expect(open(network)).rejects.toMatchObject({
       code: 'pxe/other-dhcp-server',
       exitCode: 3,
-      message: 'Another DHCP server answers on eth1: 10.98.0.2 offered 10.98.0.77',
+      message: 'Another DHCP server is active on eth1: 10.98.0.2 offered 10.98.0.77',
     });
     expect(network.openSockets).toEqual([]);
   });
 
-  it('starts beside a server that only adds boot files, and beside an echo of itself', async () => {
+  it('starts next to a ProxyDHCP server and ignores its own offers', async () => {
     for (const network of [new LanWithServer('10.98.0.2', '0.0.0.0'), new LanWithServer(serverAddress, '10.98.0.77')]) {
       const opened = await open(network);
       expect(network.asked).toBeGreaterThan(0);
@@ -82,13 +82,13 @@ describe('openDhcpServer', () => {
     }
   });
 
-  it('does not ask when the operator allows another one', async () => {
+  it('skips the check when another server is allowed', async () => {
     const network = new LanWithServer('10.98.0.2', '10.98.0.77');
     await (await open(network, true)).close();
     expect(network.asked).toBe(0);
   });
 
-  it('tells few of those who ask in vain', async () => {
+  it('rate-limits events about dropped requests', async () => {
     let told = 0;
     const { server, close } = await open(new FakeNetwork(), true, () => (told += 1));
     for (let time = 0; time < 100; time += 1) await server.answer(message('discover', 2, { giaddr: '10.9.0.1' }));

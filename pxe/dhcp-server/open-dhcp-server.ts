@@ -12,10 +12,10 @@ const otherServer = defineFault<{ server: string; offered: string; interfaceName
   kind: 'operator',
   exitCode: 3,
   title: ({ server, offered, interfaceName }) =>
-    `Another DHCP server answers on ${interfaceName}: ${server} offered ${offered}`,
-  state: () => 'No boot service was started; no machine was answered. Two DHCP servers on one network quarrel.',
+    `Another DHCP server is active on ${interfaceName}: ${server} offered ${offered}`,
+  state: () => 'No boot service was started; no machine was answered. Two DHCP servers on one network can conflict.',
   remedy: () =>
-    'Set boot.dhcp to proxy in the rack file, and Rackwright works beside that server; or stop that server; or allow both, when their pools are apart.',
+    'Set boot.dhcp to proxy in the rack file to work alongside that server, or stop it. If the pools do not overlap, set boot.besideOtherDhcp to allow both.',
 });
 
 export interface OpenDhcpServerOptions {
@@ -24,21 +24,21 @@ export interface OpenDhcpServerOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly emit: Emit;
-  /** For people. */
+  /** Used in messages only. */
   readonly interfaceName: string;
   readonly serverAddress: string;
-  /** The first is that of our own interface; others are behind relays. */
+  /** The first is the local subnet; the others are behind relays. */
   readonly networks: readonly LeaseNetworkOptions[];
   /** The lease file. */
   readonly path: string;
-  /** The operator says that another DHCP server may be there. */
+  /** Skips the check for another DHCP server. */
   readonly besideOthers?: boolean;
   readonly awaited?: AwaitedClients;
 }
 
 /**
- * Reads the leases, and makes sure that nobody else is the DHCP server of this network. Faults: `pxe/other-dhcp-server`,
- * `pxe/lease-file-broken`, `platform/*`.
+ * Loads the leases, checks that the network has no other DHCP server, and creates the server. Faults:
+ * `pxe/other-dhcp-server`, `pxe/lease-file-broken`, `platform/*`.
  */
 export async function openDhcpServer(
   options: OpenDhcpServerOptions,

@@ -12,7 +12,7 @@ const table = `IP address       HW type     Flags       HW address            Ma
 `;
 
 describe('openConflictProbe', () => {
-  it('knocks at the address and tells whether anybody else answers for it', async () => {
+  it('reports whether another host answers ARP for the address', async () => {
     const network = new FakeNetwork();
     let reads = 0;
     const files = {
@@ -37,7 +37,7 @@ describe('openConflictProbe', () => {
   });
 });
 
-it('asks a machine once, however often its address is declined in its name, and again after a while', async () => {
+it('caches a probe result for a while', async () => {
   const network = new FakeNetwork();
   const clock = new VirtualClock();
   const prober = await openConflictProbe('10.0.0.1', { network, files: { readText: async () => table }, clock });
@@ -51,7 +51,7 @@ it('asks a machine once, however often its address is declined in its name, and 
 });
 
 describe('parseArpTable', () => {
-  it('takes any text', () => {
+  it('parses any text without throwing', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         expect(parseArpTable(text)).toBeInstanceOf(Map);

@@ -2,23 +2,23 @@ import type { Clock, Files, Network } from '../../core/ports.ts';
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 import { RecentMap } from '../limits/recent-map.ts';
 
-/** Whether anybody but this hardware address uses an address now. */
+/** Whether a host other than the one with this MAC address is using an address. */
 export type ProbeConflict = (address: string, client: string) => Promise<boolean>;
 
-/** A host of the same segment answers ARP within a few milliseconds; iPXE asks again after a second. */
+/** A host on the same segment answers ARP within milliseconds, and iPXE retransmits after one second. */
 const answerTime: Millis = millis(300);
 
 /**
- * Who had an address is not asked again for so long: anybody can make us ask, by declining it in the name of its machine, and a machine
- * refuses only about one datagram a second, which others wait for, too (`probePackets`).
+ * How long a probe result is cached. A forged DECLINE triggers a probe, and a machine sends only about one ICMP port
+ * unreachable per second, which `probePackets` also depends on.
  */
 const memory: Millis = seconds(10);
 const mostRemembered = 4096;
 
-/** The discard service (RFC 863). Whether anybody listens there does not matter. */
+/** The discard service (RFC 863). It does not matter whether the port is open. */
 const discardPort = 9;
 
-/** Flags of an ARP entry (if_arp.h): the hardware address is known. */
+/** The ARP entry flag for a resolved hardware address (ATF_COM in if_arp.h). */
 const isComplete = 0x2;
 
 export interface ConflictProbePorts {
@@ -28,10 +28,10 @@ export interface ConflictProbePorts {
 }
 
 /**
- * Asks the segment who has an address before it is offered (RFC 2131 section 4.4.1). Node has no raw socket: a datagram
- * to the address makes the kernel ask by ARP, and the kernel's table tells what was answered. Any number of probes go on
- * at once. An address behind a router cannot be probed in this way and counts as free; one that was in use a few minutes
- * ago may still count as used.
+ * Opens a probe that checks whether an address is in use before it is offered (RFC 2131 section 4.4.1). Node has no raw
+ * sockets, so it sends a datagram to trigger an ARP request and then reads the kernel's ARP table. Probes run
+ * concurrently. An address behind a router cannot be probed and counts as free; one that was in use minutes ago may
+ * still count as used.
  */
 export async function openConflictProbe(
   serverAddress: string,
@@ -39,7 +39,7 @@ export async function openConflictProbe(
 ): Promise<{ readonly probe: ProbeConflict; close(): Promise<void> }> {
   const socket = await ports.network.openUdp({ address: serverAddress, port: 0, onMessage: () => undefined });
   let reading: Promise<ReadonlyMap<string, string>> | undefined;
-  /** Probes that end in the same turn read the table once. */
+  /** Probes that finish in the same turn share one read of the table. */
   const table = () => {
     reading ??= ports.files.readText('/proc/net/arp').then((text) => {
       reading = undefined;
@@ -67,7 +67,7 @@ export async function openConflictProbe(
   };
 }
 
-/** Hardware address by address, of the complete entries (proc_net(5)): `IP HWtype Flags HWaddress Mask Device`. */
+/** Maps IP to MAC addresses for the complete entries (proc_net(5)): `IP HWtype Flags HWaddress Mask Device`. */
 export function parseArpTable(text: string): ReadonlyMap<string, string> {
   const entries = text
     .split('\n')

@@ -10,7 +10,7 @@ const byte = fc.integer({ min: 0, max: 255 });
 const address = fc.tuple(byte, byte, byte, byte).map((octets) => octets.join('.'));
 const text = (maxLength: number) =>
   fc.array(fc.integer({ min: 1, max: 255 }), { maxLength }).map((codes) => String.fromCharCode(...codes));
-/** Any option but pad, end and overload, which belong to the form and not to the message. */
+/** Any option except pad, end and overload, which are part of the framing. */
 const optionCode = fc.integer({ min: 1, max: 254 }).filter((code) => code !== 52);
 const packet: fc.Arbitrary<DhcpPacket> = fc.record({
   op: byte,
@@ -37,7 +37,7 @@ const withPlainOptions = (decoded: DecodedDhcp) =>
     : { ...decoded, packet: { ...decoded.packet, options: [...decoded.packet.options] } };
 
 describe('decodeDhcp', () => {
-  it('gives back what encodeDhcp was given', () => {
+  it('round-trips with encodeDhcp', () => {
     fc.assert(
       fc.property(packet, (one) => {
         const packet = { ...one, options: [...one.options] };
@@ -46,7 +46,7 @@ describe('decodeDhcp', () => {
     );
   });
 
-  it('answers any bytes with a packet or a reason, and what it takes survives encoding', () => {
+  it('returns a packet that round-trips, or a reason, for any bytes', () => {
     const anyOptions = fc.uint8Array({ maxLength: 600 }).map((options) => withOptionBytes([...options]));
     fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 700 }), anyOptions), (bytes) => {
@@ -57,7 +57,7 @@ describe('decodeDhcp', () => {
     );
   });
 
-  it('reads a DISCOVER of real firmware', () => {
+  it('decodes a DISCOVER from real firmware', () => {
     const { xid, flags, chaddr, options } = packetOf(ovmfPxeDiscover);
     expect({ xid, flags, chaddr: [...chaddr] }).toEqual({
       xid: 0xafd172cf,
@@ -68,7 +68,7 @@ describe('decodeDhcp', () => {
     expect([...(options.get(93) ?? [])]).toEqual([0, 7]);
   });
 
-  it('joins the parts of an option in the order of the wire', () => {
+  it('concatenates the parts of a split option in wire order', () => {
     const bytes = withOptionBytes([43, 2, 1, 2, 12, 1, 65, 43, 1, 3, 255]);
     expect([...packetOf(bytes).options]).toEqual([
       [43, Uint8Array.of(1, 2, 3)],
@@ -76,7 +76,7 @@ describe('decodeDhcp', () => {
     ]);
   });
 
-  it('finds options in file and sname, in this order, when option 52 says so', () => {
+  it('reads overloaded options from file, then sname (option 52)', () => {
     const bytes = withOptionBytes([52, 1, 3, 43, 1, 1, 255]);
     bytes.set([43, 1, 2, 255], 108);
     bytes.set([43, 1, 3, 255], 44);
@@ -88,16 +88,12 @@ describe('decodeDhcp', () => {
     });
   });
 
-  it('takes options that no end option closes', () => {
+  it('accepts options without an end option', () => {
     expect(packetOf(withOptionBytes([53, 1, 1])).options.get(53)).toEqual(Uint8Array.of(1));
   });
 
   it.each([
-    [
-      'a datagram shorter than the header',
-      ovmfPxeDiscover.subarray(0, 239),
-      '239 bytes are too few for a DHCP message',
-    ],
+    ['a datagram shorter than the header', ovmfPxeDiscover.subarray(0, 239), 'DHCP message too short (239 bytes)'],
     ['a BOOTP message', new Uint8Array(300), 'no DHCP magic cookie'],
     ['an option longer than the datagram', withOptionBytes([60, 9, 80]), 'option 60 runs past the end'],
     ['an option without a length', withOptionBytes([60]), 'option 60 runs past the end'],
@@ -105,7 +101,7 @@ describe('decodeDhcp', () => {
     expect(decodeDhcp(bytes)).toEqual({ kind: 'malformed', reason });
   });
 
-  it('refuses a hardware address that the field cannot hold', () => {
+  it('rejects a hardware address longer than its field', () => {
     const bytes = Uint8Array.from(ovmfPxeDiscover);
     bytes[2] = 17;
     expect(decodeDhcp(bytes).kind).toBe('malformed');

@@ -1,3 +1,4 @@
+import { plural } from '../../core/values/plural.ts';
 import { textOfBytes } from '../wire-text.ts';
 import { dhcpOption } from './dhcp-option.ts';
 import { type DhcpPacket, headerSizeBytes, magicCookie } from './dhcp-packet.ts';
@@ -10,18 +11,18 @@ export type DecodedDhcp =
   | { readonly kind: 'malformed'; readonly reason: string };
 
 /**
- * The DHCP message in a datagram, or why there is none; its bytes stay those of the datagram. Takes any bytes and never throws. Options in `file` and `sname`
- * (option 52) are found too, and the parts of a split option are joined in the order of RFC 3396 section 5.
+ * Decodes a datagram into a DHCP message or a reason why it is malformed. Never throws, and does not copy the bytes.
+ * Reads overloaded options from `file` and `sname` (option 52) and concatenates split options as in RFC 3396 section 5.
  */
 export function decodeDhcp(datagram: Uint8Array): DecodedDhcp {
-  // A view of a Buffer is a Buffer, and costs twice as much.
+  // Use a plain Uint8Array: subarrays of a Buffer are Buffers, which cost twice as much to create.
   const bytes = new Uint8Array(datagram.buffer, datagram.byteOffset, datagram.byteLength);
   if (bytes.length < headerSizeBytes) {
-    return malformed(`${bytes.length} bytes are too few for a DHCP message`);
+    return malformed(`DHCP message too short (${plural(bytes.length, 'byte')})`);
   }
   if (number32At(bytes, 236) !== magicCookie) return malformed('no DHCP magic cookie');
   const hlen = bytes[2] ?? 0;
-  if (hlen > 16) return malformed(`hardware address of ${hlen} bytes; the field has 16`);
+  if (hlen > 16) return malformed(`hardware address length ${hlen} exceeds 16 bytes`);
 
   const parts = new OptionParts(bytes);
   let reason = parts.read(headerSizeBytes, bytes.length);
@@ -53,11 +54,11 @@ export function decodeDhcp(datagram: Uint8Array): DecodedDhcp {
   };
 }
 
-/** Options in the order in which each first stood on the wire; of those that came in parts, the parts in theirs. */
+/** Collects options in order of first appearance, and the parts of split options in wire order. */
 class OptionParts {
   readonly #bytes: Uint8Array;
   readonly #first: OptionList;
-  /** Most messages split none. */
+  /** The later parts of split options. Created lazily, as most messages have none. */
   #more: Map<number, Uint8Array[]> | undefined;
 
   constructor(bytes: Uint8Array) {
@@ -65,7 +66,7 @@ class OptionParts {
     this.#first = new OptionList(bytes);
   }
 
-  /** Adds the options of the field from `start` to `end`; says what is wrong with the field, if anything. */
+  /** Reads the options between `start` and `end`. Returns an error message if the field is malformed. */
   read(start: number, end: number): string | undefined {
     const bytes = this.#bytes;
     let at = start;
@@ -82,7 +83,7 @@ class OptionParts {
     return undefined;
   }
 
-  /** Option 52, which is no option of the message but says where more of them are. */
+  /** The value of option 52, which only indicates which header fields hold further options. */
   overload(): number {
     return this.#first.get(dhcpOption.overload)?.[0] ?? 0;
   }
@@ -121,7 +122,7 @@ function joined(values: readonly Uint8Array[]): Uint8Array {
 
 const malformed = (reason: string): DecodedDhcp => ({ kind: 'malformed', reason });
 
-/** The characters of the field from `start` to `end` before its first NUL. */
+/** Reads a NUL-terminated string from the field between `start` and `end`. */
 function textBeforeNul(bytes: Uint8Array, start: number, end: number): string {
   if (bytes[start] === 0) return '';
   const field = bytes.subarray(start, end);

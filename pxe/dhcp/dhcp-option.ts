@@ -1,6 +1,6 @@
 import { type OptionName, optionTable } from './option-table.ts';
 
-/** Codes of the options of the table, and of the two that have no value. */
+/** Option codes by name: those in the option table, plus pad and end. */
 export const dhcpOption: Readonly<Record<OptionName | 'pad' | 'end', number>> = {
   ...(Object.fromEntries(Object.entries(optionTable).map(([name, { code }]) => [name, code])) as Record<
     OptionName,
@@ -24,10 +24,10 @@ export const dhcpMessage = {
 
 /** Sub-options of option 82. */
 export const relayOption = {
-  /** The subnet that the client is in, where the relay's own address is in another (RFC 3527). */
+  /** The client's subnet, if it differs from that of the relay's address (RFC 3527). */
   linkSelection: 5,
-  /** What the client shall take for its server, so that renewals go through the relay too (RFC 5107). */
+  /** The server identifier to give the client, so that renewals also pass through the relay (RFC 5107). */
   serverIdentifierOverride: 11,
-  /** The relay wants the reply at the port that it sent from (RFC 8357 section 5.1). */
+  /** The relay expects the reply at its source port (RFC 8357 section 5.1). */
   sourcePort: 19,
 } as const;

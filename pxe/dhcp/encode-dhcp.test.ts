@@ -4,7 +4,7 @@ import { ovmfPxeDiscover } from '../ovmf-requests.fixture.ts';
 import { encodeDhcp } from './encode-dhcp.ts';
 
 describe('encodeDhcp', () => {
-  it('writes real firmware’s DISCOVER byte for byte, but for the padding', () => {
+  it('re-encodes a real DISCOVER byte for byte, except for padding', () => {
     const bytes = encodeDhcp(packetOf(ovmfPxeDiscover));
     expect(bytes.subarray(0, ovmfPxeDiscover.length)).toEqual(ovmfPxeDiscover);
   });

@@ -8,10 +8,9 @@ import { type SharedOutOptions, sharedOut } from './share-out-options.ts';
 const minimumSizeBytes = 300;
 
 /**
- * The bytes of a DHCP message, padded to 300. Options keep their order; one of more than 255 bytes is split (RFC 3396).
- * When they are too many for `maximumSizeBytes`, those that are left over stand in `file` and `sname` as far as these
- * are empty (option 52); when they are too many even so, the message is longer than the maximum. `sname` must have at
- * most 64 and `file` at most 128 characters of one byte each; what is longer is cut.
+ * Encodes a DHCP message, padded to 300 bytes. Options keep their order, and those over 255 bytes are split (RFC 3396).
+ * Options that exceed `maximumSizeBytes` overflow into `file` and `sname` if these are empty (option 52); if they still
+ * do not fit, the message exceeds the maximum. `sname` is truncated to 64 and `file` to 128 single-byte characters.
  */
 export function encodeDhcp(packet: DhcpPacket, maximumSizeBytes = Number.POSITIVE_INFINITY): Uint8Array {
   const plainSize = headerSizeBytes + sizeOfOptions(packet.options);
@@ -28,7 +27,7 @@ export function encodeDhcp(packet: DhcpPacket, maximumSizeBytes = Number.POSITIV
   return bytes;
 }
 
-/** Out of Node's pool, which costs a fifth of memory of its own. */
+/** Allocates from Node's buffer pool, which costs a fifth of a separate allocation. */
 function zeros(sizeBytes: number): Uint8Array {
   const { buffer, byteOffset } = Buffer.allocUnsafe(sizeBytes).fill(0);
   return new Uint8Array(buffer, byteOffset, sizeBytes);
@@ -69,7 +68,7 @@ function sharedOutFor(packet: DhcpPacket, maximumSizeBytes: number): SharedOutOp
   });
 }
 
-/** With the end option. */
+/** The encoded size of the options, including the end option. */
 function sizeOfOptions(options: DhcpOptions): number {
   let size = 1;
   options.forEach((value) => {
@@ -78,7 +77,7 @@ function sizeOfOptions(options: DhcpOptions): number {
   return size;
 }
 
-/** Octet by octet: most options are shorter than what a call of `set` costs. */
+/** Copies byte by byte, which is faster than calling `set` for typical short options. */
 function writeOptions(bytes: Uint8Array, options: DhcpOptions): void {
   let to = headerSizeBytes;
   options.forEach((value, code) => {

@@ -2,7 +2,7 @@ import { parseIpv4 } from '../../core/values/ipv4.ts';
 
 const zero = '0.0.0.0';
 
-/** The four octets from `at` as a dotted quad; octets that are not there are 0. */
+/** Formats the four octets at `at` as a dotted quad. Missing octets are 0. */
 export function ipv4OfBytes(bytes: Uint8Array, at = 0): string {
   const a = bytes[at] ?? 0;
   const b = bytes[at + 1] ?? 0;
@@ -11,14 +11,14 @@ export function ipv4OfBytes(bytes: Uint8Array, at = 0): string {
   return (a | b | c | d) === 0 ? zero : `${a}.${b}.${c}.${d}`;
 }
 
-/** A dotted quad as four octets; what is none becomes 0.0.0.0. */
+/** Encodes a dotted quad as four octets. An invalid address becomes 0.0.0.0. */
 export function bytesOfIpv4(address: string): Uint8Array {
   const bytes = new Uint8Array(4);
   writeIpv4(bytes, 0, address);
   return bytes;
 }
 
-/** Writes the four octets of a dotted quad to `at`, where zeros are; what is none leaves them zero. */
+/** Writes a dotted quad to `at`, which must be zeroed. An invalid address leaves zeros. */
 export function writeIpv4(bytes: Uint8Array, at: number, address: string): void {
   if (address === zero) return;
   const value = parseIpv4(address) ?? 0;

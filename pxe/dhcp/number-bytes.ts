@@ -1,4 +1,4 @@
-/** Unsigned numbers, the high octet first; octets that are not there are 0. */
+/** Read big-endian unsigned integers. Missing octets are 0. */
 
 export const number16At = (bytes: Uint8Array, at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
 

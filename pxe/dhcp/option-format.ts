@@ -2,17 +2,17 @@ import { bytesOfText, textOfBytes } from '../wire-text.ts';
 import { bytesOfIpv4, ipv4OfBytes } from './ipv4-bytes.ts';
 import { number16At, number32At } from './number-bytes.ts';
 
-/** How the value of an option stands on the wire. */
+/** The wire format of an option value. */
 export interface OptionFormat<Value> {
-  /** `undefined` for bytes that are no value of this format. Never throws. */
+  /** Returns `undefined` for invalid bytes. Never throws. */
   readonly decode: (bytes: Uint8Array) => Value | undefined;
   readonly encode: (value: Value) => Uint8Array;
 }
 
-/** Anything at all. */
+/** Raw bytes. */
 export const bytes: OptionFormat<Uint8Array> = { decode: (value) => value, encode: (value) => value };
 
-/** Characters of one octet each. Some senders end it with NUL, which is no part of the text. */
+/** Single-byte text. Trailing NULs, which some senders add, are stripped. */
 export const text: OptionFormat<string> = {
   decode: (value) => {
     let end = value.length;
@@ -22,7 +22,7 @@ export const text: OptionFormat<string> = {
   encode: bytesOfText,
 };
 
-/** Text that a NUL ends: EDK2 writes a zero behind options 66 and 67, and old ROMs look for one. */
+/** NUL-terminated text. EDK2 writes a zero after options 66 and 67, and old ROMs expect one. */
 export const terminatedText: OptionFormat<string> = {
   decode: text.decode,
   encode: (value) => bytesOfText(`${value}\0`),
@@ -38,7 +38,7 @@ export const number16: OptionFormat<number> = {
   encode: (value) => Uint8Array.of(value >>> 8, value & 255),
 };
 
-/** At least one number; an odd octet at the end makes it no list. */
+/** One or more 16-bit numbers. An odd length is invalid. */
 export const numbers16: OptionFormat<readonly number[]> = {
   decode: (value) => {
     if (value.length === 0 || value.length % 2 !== 0) return undefined;
@@ -49,7 +49,7 @@ export const numbers16: OptionFormat<readonly number[]> = {
   encode: (value) => Uint8Array.from(value.flatMap((one) => [one >>> 8, one & 255])),
 };
 
-/** Unsigned; times are in seconds, and 0xffffffff is for ever (RFC 2131 section 3.3). */
+/** Unsigned. Times are in seconds, and 0xffffffff means infinite (RFC 2131 section 3.3). */
 export const number32: OptionFormat<number> = {
   decode: (value) => (value.length === 4 ? number32At(value, 0) : undefined),
   encode: (value) => Uint8Array.of(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255),
@@ -61,7 +61,7 @@ export const address: OptionFormat<string> = {
   encode: bytesOfIpv4,
 };
 
-/** At least one dotted quad, the preferred one first. */
+/** One or more dotted quads, in order of preference. */
 export const addresses: OptionFormat<readonly string[]> = {
   decode: (value) =>
     value.length === 0 || value.length % 4 !== 0
@@ -73,7 +73,10 @@ export const addresses: OptionFormat<readonly string[]> = {
 /** Encapsulated options: code, length, value, in order, up to an end octet 255 if there is one. */
 export type SubOptions = readonly (readonly [code: number, value: Uint8Array])[];
 
-/** Sub-options of options 43 (RFC 2132 section 8.4), 82 (RFC 3046) and 175. In option 82, 0 and 255 are no pad and end. */
+/**
+ * Sub-options of options 43 (RFC 2132 section 8.4), 82 (RFC 3046) and 175. In option 82, codes 0 and 255 are not pad
+ * and end.
+ */
 export const subOptionsOf = ({ isPadded }: { readonly isPadded: boolean }): OptionFormat<SubOptions> => ({
   decode: (value) => {
     const found: (readonly [number, Uint8Array])[] = [];

@@ -10,7 +10,7 @@ const list = () => {
 };
 
 describe('OptionList', () => {
-  it('gives options in the order in which they came, those of the datagram too', () => {
+  it('iterates in insertion order, including options from the datagram', () => {
     const all = [
       [53, Uint8Array.of(1)],
       [97, Uint8Array.of(8, 7)],
@@ -22,14 +22,14 @@ describe('OptionList', () => {
     expect(told).toEqual(all);
   });
 
-  it('leaves an option that is set anew in its place', () => {
+  it('keeps the position of a replaced option', () => {
     const options = list();
     options.set(97, Uint8Array.of(5));
     expect([...options].map(([code]) => code)).toEqual([53, 97, 60]);
     expect(options.get(97)).toEqual(Uint8Array.of(5));
   });
 
-  it('forgets an option, and keeps the others with their bytes', () => {
+  it('deletes an option without affecting the others', () => {
     const options = list();
     options.delete(53);
     options.delete(54);
@@ -39,7 +39,7 @@ describe('OptionList', () => {
     ]);
   });
 
-  it('knows what is not there', () => {
+  it('reports a missing option as absent', () => {
     expect([list().has(97), list().has(98), list().get(98)]).toEqual([true, false, undefined]);
   });
 });

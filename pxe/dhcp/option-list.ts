@@ -1,15 +1,15 @@
 import type { DhcpOptions } from './dhcp-options.ts';
 
 /**
- * Options in their order, each code once. Honest messages have few, so that looking through them all costs less than a
- * hash of each; no message has more than 254. Those of a datagram stay where they are until somebody wants one.
+ * An ordered list of options with unique codes. Linear search beats hashing here: normal messages have few options, and
+ * none has more than 254. Values from a datagram are sliced lazily.
  */
 export class OptionList implements DhcpOptions {
   readonly #source: Uint8Array;
   readonly #codes: number[] = [];
   readonly #values: (Uint8Array | undefined)[] = [];
-  /** Where in the source a value begins and ends that nobody wanted yet. */
-  readonly #places: number[] = [];
+  /** The start and end offsets in the source of values that have not been read yet. */
+  readonly #offsets: number[] = [];
 
   constructor(source: Uint8Array = nothing) {
     this.#source = source;
@@ -24,14 +24,14 @@ export class OptionList implements DhcpOptions {
     return this.#codes.includes(code);
   }
 
-  /** A code that is there already keeps its place. */
+  /** Sets an option. An existing code keeps its position. */
   set(code: number, value: Uint8Array): void {
     const at = this.#codes.indexOf(code);
     if (at < 0) this.#push(code, value, 0, 0);
     else this.#values[at] = value;
   }
 
-  /** An option that was not there, with its bytes from `start` to `end` of the source. */
+  /** Adds a new option whose value is the source's bytes from `start` to `end`. */
   addFrom(code: number, start: number, end: number): void {
     this.#push(code, undefined, start, end);
   }
@@ -41,7 +41,7 @@ export class OptionList implements DhcpOptions {
     if (at < 0) return;
     this.#codes.splice(at, 1);
     this.#values.splice(at, 1);
-    this.#places.splice(2 * at, 2);
+    this.#offsets.splice(2 * at, 2);
   }
 
   forEach(each: (value: Uint8Array, code: number) => void): void {
@@ -55,13 +55,13 @@ export class OptionList implements DhcpOptions {
   #push(code: number, value: Uint8Array | undefined, start: number, end: number): void {
     this.#codes.push(code);
     this.#values.push(value);
-    this.#places.push(start, end);
+    this.#offsets.push(start, end);
   }
 
   #valueAt(at: number): Uint8Array {
     const known = this.#values[at];
     if (known !== undefined) return known;
-    const value = this.#source.subarray(this.#places[2 * at], this.#places[2 * at + 1]);
+    const value = this.#source.subarray(this.#offsets[2 * at], this.#offsets[2 * at + 1]);
     this.#values[at] = value;
     return value;
   }

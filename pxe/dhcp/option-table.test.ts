@@ -11,14 +11,14 @@ describe('the option table', () => {
     expect(new Set(codes).size).toBe(codes.length);
   });
 
-  it.each(names)('reads any bytes of %s as a value or as none, and a value survives being written', (name) => {
+  it.each(names)('decodes any bytes of %s without throwing and round-trips valid values', (name) => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const { code } = optionTable[name];
         const value = optionValue(new Map([[code, bytes]]), name);
         if (value === undefined) return;
         const written = new Map([encodedOption(name, value)]);
-        // Encapsulated options have a length of one octet, and no value read is longer.
+        // Sub-options have a one-octet length, so no decoded value is longer than that.
         expect(optionValue(written, name)).toEqual(value);
       }),
     );
@@ -50,11 +50,11 @@ describe('the option table', () => {
     expect(optionValue(new Map([[optionTable[name].code, bytesOf(hex)]]), name)).toEqual(value);
   });
 
-  it('writes text for old ROMs with a NUL behind it', () => {
+  it('NUL-terminates text for old ROMs', () => {
     expect(encodedOption('bootFileName', 'a.efi')).toEqual([67, bytesOf('612e65666900')]);
   });
 
-  it('encodes what was just encoded, something else between, and the first again', () => {
+  it('encodes alternating values correctly despite the cache', () => {
     const bytes = () => ['a', 'a', 'b', 'a'].map((value) => String(encodedOption('hostName', value)[1]));
     expect(bytes()).toEqual(['97', '97', '98', '97']);
   });

@@ -25,7 +25,7 @@ const row = <Value>(code: number, rfc: number, format: OptionFormat<Value>): Opt
   format,
 });
 
-/** The options that this room reads or writes by name, after the IANA registry. All others are kept as bytes. */
+/** The options that are accessed by name, following the IANA registry. All others are kept as raw bytes. */
 export const optionTable = {
   subnetMask: row(1, 2132, address),
   router: row(3, 2132, addresses),
@@ -38,7 +38,7 @@ export const optionTable = {
   vendorSpecific: row(43, 2132, subOptionsOf({ isPadded: true })),
   requestedAddress: row(50, 2132, address),
   leaseTime: row(51, 2132, number32),
-  /** 1: `file` holds options, 2: `sname` does, 3: both. Belongs to the form of a message, so a packet never has it. */
+  /** 1: `file` holds options, 2: `sname` does, 3: both. Part of the framing, so a decoded packet never has it. */
   overload: row(52, 2132, octet),
   messageType: row(53, 2132, octet),
   serverIdentifier: row(54, 2132, address),
@@ -52,7 +52,7 @@ export const optionTable = {
   clientIdentifier: row(61, 2132, bytes),
   tftpServerName: row(66, 2132, terminatedText),
   bootFileName: row(67, 2132, terminatedText),
-  /** Items with a length before each by the RFC; iPXE sends its name bare. */
+  /** The RFC specifies length-prefixed items, but iPXE sends its name without a prefix. */
   userClass: row(77, 3004, bytes),
   relayAgentInformation: row(82, 3046, subOptionsOf({ isPadded: false })),
   clientArchitecture: row(93, 4578, numbers16),
@@ -69,12 +69,12 @@ export type OptionName = keyof typeof optionTable;
 
 type ValueOfRow<Row> = Row extends OptionRow<infer Value> ? Value : never;
 
-/** What an option holds when it is read or written by name. */
+/** The decoded value type of a named option. */
 export type OptionValue<Name extends OptionName> = ValueOfRow<(typeof optionTable)[Name]>;
 
 const rowOf = <Name extends OptionName>(name: Name) => optionTable[name] as unknown as OptionRow<OptionValue<Name>>;
 
-/** The value of an option by its name; `undefined` when it is absent or not of its format. */
+/** Decodes an option by name. `undefined` if it is absent or malformed. */
 export function optionValue<Name extends OptionName>(
   options: Pick<DhcpOptions, 'get'>,
   name: Name,
@@ -85,8 +85,8 @@ export function optionValue<Name extends OptionName>(
 }
 
 /**
- * Code and bytes of an option, to be put into a packet. Most options say the same in each reply: the last value, which is not
- * changed once it was given, is not encoded anew.
+ * Encodes an option as its code and bytes. Most values are the same in every reply, so the last one is cached by
+ * identity; a value must not be mutated after it is passed.
  */
 export function encodedOption<Name extends OptionName>(
   name: Name,

@@ -2,8 +2,8 @@ import { type DhcpPacket, noAddress } from './dhcp-packet.ts';
 import { optionValue } from './option-table.ts';
 
 /**
- * A sub-option of the relay agent information (option 82); `undefined` without it. Where no relay passed the message on, the
- * client wrote it: it is sent back, and else says nothing (RFC 3046 section 2.1).
+ * Returns a sub-option of the relay agent information (option 82), or `undefined`. In a message that was not relayed,
+ * the client wrote the option itself, so it is echoed but otherwise ignored (RFC 3046 section 2.1).
  */
 export function relayOptionOf(request: DhcpPacket, code: number): Uint8Array | undefined {
   if (request.giaddr === noAddress) return undefined;

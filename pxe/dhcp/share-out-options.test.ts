@@ -16,7 +16,7 @@ const filled = (size: number, octet: number) => new Uint8Array(size).fill(octet)
 const sorted = (options: DhcpOptions) => [...options].toSorted(([a], [b]) => a - b);
 
 describe('encodeDhcp with a maximum size', () => {
-  it('uses file first, then sname, and says so in option 52', () => {
+  it('overflows into file, then sname, and sets option 52', () => {
     const inFile = encodeDhcp(
       packetWith([
         [53, filled(1, 1)],
@@ -40,7 +40,7 @@ describe('encodeDhcp with a maximum size', () => {
     expect(inBoth.length).toBeLessThanOrEqual(300);
   });
 
-  it('leaves a field alone that is in use', () => {
+  it('does not overwrite a field that is in use', () => {
     const bytes = encodeDhcp(
       packetWith(
         [
@@ -55,7 +55,7 @@ describe('encodeDhcp with a maximum size', () => {
     expect(bytes[44]).toBe(97);
   });
 
-  it('loses no option however they fall, and keeps to the maximum where there is room at all', () => {
+  it('keeps every option, and stays within the maximum when possible', () => {
     const option = fc.tuple(
       fc.integer({ min: 1, max: 254 }).filter((code) => code !== 52),
       fc.uint8Array({ maxLength: 400 }),
@@ -75,8 +75,8 @@ describe('encodeDhcp with a maximum size', () => {
 });
 
 describe('decodeDhcp', () => {
-  it('takes time in proportion to the size, however often an option is repeated', () => {
-    // A join that copies what it had for each part would copy gigabytes here, and run into the time limit.
+  it('takes linear time however often an option is repeated', () => {
+    // Quadratic concatenation would copy gigabytes here and time out.
     const parts = 400_000;
     const options = new Uint8Array(parts * 3).map((_, at) => [43, 1, 7][at % 3] ?? 0);
     const { options: read } = packetOf(Buffer.concat([ovmfPxeDiscover.subarray(0, 240), options]));

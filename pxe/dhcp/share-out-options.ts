@@ -1,7 +1,7 @@
 import { dhcpOption } from './dhcp-option.ts';
 import type { DhcpOptions } from './dhcp-options.ts';
 
-/** The bytes of the option fields, each with its end option; a field without one keeps what it is there for. */
+/** The encoded option fields, each with an end option. A field that is absent here keeps its normal content. */
 export interface SharedOutOptions {
   readonly main: Uint8Array;
   readonly file?: Uint8Array;
@@ -14,12 +14,12 @@ interface Room {
   readonly sname?: number;
 }
 
-/** What each field holds, in the order in which a reader joins them (RFC 3396 section 5). */
+/** One option field. Readers concatenate the fields in a fixed order (RFC 3396 section 5). */
 class Field {
   readonly parts: number[] = [];
   readonly #roomBytes: number;
 
-  /** One octet is kept for the end option. */
+  /** One octet is reserved for the end option. */
   constructor(roomBytes: number) {
     this.#roomBytes = roomBytes - 1;
   }
@@ -36,9 +36,9 @@ class Field {
 }
 
 /**
- * Options over the option field and, by option 52, `file` and `sname`: each option whole in the first field that has room
- * for it, so that a reader without RFC 3396 reads it too; only one of more than 255 bytes is split. Option 82 stays last
- * in the option field, where relays look for it. `undefined` when there is not enough room.
+ * Distributes options over the options field, `file` and `sname` (option 52). Each goes unsplit into the first field
+ * with space, so that readers without RFC 3396 understand it; only options over 255 bytes are split. Option 82 stays
+ * last in the options field, where relays expect it. `undefined` if they do not fit.
  */
 export function sharedOut(options: DhcpOptions, room: Room): SharedOutOptions | undefined {
   const relayInformation = options.get(dhcpOption.relayAgentInformation);

@@ -12,7 +12,7 @@ const patience = seconds(5);
 const answering = (status: number) => async () => ({ status, headers: {}, body: nothing() });
 
 describe('askFactory', () => {
-  it('asks for the versions, whatever stands at the end of the address', async () => {
+  it('requests /versions with or without a trailing slash in the URL', async () => {
     const calls: HttpDownloadCall[] = [];
     const openHttp = async (call: HttpDownloadCall) => {
       calls.push(call);
@@ -22,13 +22,13 @@ describe('askFactory', () => {
     expect(calls).toEqual([{ method: 'GET', url: 'https://factory.lab/versions' }]);
   });
 
-  it('says what is wrong with an answer, and with none', async () => {
+  it('describes an error status and a connection failure', async () => {
     expect(await askFactory('http://f', { openHttp: answering(503), clock, patience })).toBe('answers 503');
     const openHttp = () => Promise.reject(new Error('no route'));
-    expect(await askFactory('http://f', { openHttp, clock, patience })).toMatch(/^cannot be reached: .*no route/);
+    expect(await askFactory('http://f', { openHttp, clock, patience })).toMatch(/^is unreachable \(.*no route/);
   });
 
-  it('waits for a silent one as long as it was told, and gives the question up then', async () => {
+  it('aborts the request after the timeout', async () => {
     let isGivenUp = false;
     const openHttp = (_: HttpDownloadCall, signal: AbortSignal) =>
       new Promise<never>((_resolve, reject) => {
@@ -40,6 +40,6 @@ describe('askFactory', () => {
     const asked = askFactory('http://f', { openHttp, clock, patience });
     await settle();
     await clock.advance(patience);
-    expect([await asked, isGivenUp]).toEqual(['does not answer', true]);
+    expect([await asked, isGivenUp]).toEqual(['timed out', true]);
   });
 });

@@ -5,7 +5,7 @@ import { bootReply, type DhcpPacket } from '../dhcp/dhcp-packet.ts';
 import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
 import { type Asker, askers, composeDiscover, noiseBytes } from './asker.ts';
 
-/** What one server said to one kind of firmware. */
+/** One server's reply to one simulated firmware. */
 export interface ServerAnswer {
   readonly asker: Asker;
   /** Source address of the datagram. */
@@ -17,7 +17,7 @@ export interface AskServersOptions {
   readonly network: Pick<Network, 'openUdp'>;
   readonly clock: Pick<Clock, 'sleep'>;
   readonly random: Random;
-  /** Ours on the interface that is asked on. */
+  /** This host's address on the interface to probe. */
   readonly address: string;
   readonly patience: Millis;
   readonly signal?: AbortSignal;
@@ -28,9 +28,9 @@ const serverPort = 67;
 const everybody = '255.255.255.255';
 
 /**
- * Asks as each kind of firmware who would boot it, and gives every answer that came within `patience`. Two sockets: the
- * one bound to our address sends, so that the broadcast takes the way of its interface; broadcasts are heard by the
- * other. Faults: `platform/port-taken`, `platform/port-forbidden`.
+ * Sends a DISCOVER as each kind of firmware and returns all replies received within the timeout. Uses two sockets: the
+ * one bound to this host's address sends, so that the broadcast leaves on its interface, and the other receives
+ * broadcasts. Faults: `platform/port-taken`, `platform/port-forbidden`.
  */
 export async function askServers(options: AskServersOptions): Promise<ServerAnswer[]> {
   const { network, clock, random, address, patience, signal } = options;

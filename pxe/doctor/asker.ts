@@ -2,15 +2,15 @@ import { dhcpMessage } from '../dhcp/dhcp-option.ts';
 import { bootRequest, type DhcpPacket, noAddress } from '../dhcp/dhcp-packet.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
 
-/** A kind of firmware that the doctor speaks as. */
+/** A kind of firmware that `doctor boot` simulates. */
 export interface Asker {
   readonly name: string;
   readonly transport: 'pxe' | 'http';
-  /** Number of option 93. */
+  /** The architecture type in option 93. */
   readonly architecture: number;
 }
 
-/** The kinds that meet in a rack; the first two are those that decide about UEFI machines. */
+/** The firmware common in a rack. The first two determine the result for UEFI machines. */
 export const askers: readonly Asker[] = [
   { name: 'x64 UEFI PXE', transport: 'pxe', architecture: 7 },
   { name: 'x64 UEFI HTTP', transport: 'http', architecture: 16 },
@@ -18,23 +18,23 @@ export const askers: readonly Asker[] = [
   { name: 'x86 BIOS PXE', transport: 'pxe', architecture: 0 },
 ];
 
-/** The DISCOVER flag that asks for a broadcast reply: nobody has the address that is offered. */
+/** Requests a broadcast reply, because no host has the offered address. */
 const broadcastFlag = 0x80_00;
 
-/** What PXE firmware wants to know (PXE 2.1 table 2-1), with what an address needs. */
+/** The options that PXE firmware requests (PXE 2.1 table 2-1), plus basic address options. */
 const wanted = [1, 3, 6, 43, 54, 60, 66, 67, 97, 128, 129];
 
-/** The end of every UUID that the doctor makes up: a boot server of ours knows it by that. Text `rackwdoc`. */
+/** The suffix of every probe UUID (ASCII `rackwdoc`), by which a Rackwright boot server recognizes probes. */
 const ownMark = Uint8Array.from('rackwdoc', (letter) => letter.charCodeAt(0));
 const ownUuidEnd = '7261-636b77646f63';
 
-/** Whether it is the doctor that asks: there is no such machine, and nothing is to be remembered of it. */
+/** Whether a request is a `doctor boot` probe. It is not a real machine and must not be recorded. */
 export const isDoctor = ({ uuid }: { readonly uuid?: string | undefined }): boolean =>
   uuid?.endsWith(ownUuidEnd) === true;
 
 /**
- * A DISCOVER as firmware of this kind sends it. The hardware address is made up and locally administered (02:…), and
- * no REQUEST follows, so that no lease is taken.
+ * Builds a DISCOVER as this firmware sends it. The MAC address is random and locally administered (02:…). No REQUEST
+ * follows, so no lease is taken.
  */
 export function composeDiscover({ transport, architecture }: Asker, noise: Uint8Array): DhcpPacket {
   const view = new DataView(noise.buffer, noise.byteOffset, noise.byteLength);
@@ -66,5 +66,5 @@ export function composeDiscover({ transport, architecture }: Asker, noise: Uint8
   };
 }
 
-/** Random bytes that one DISCOVER needs. */
+/** Number of random bytes needed for one DISCOVER. */
 export const noiseBytes = 16;

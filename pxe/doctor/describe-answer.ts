@@ -2,16 +2,16 @@ import { noAddress } from '../dhcp/dhcp-packet.ts';
 import { optionValue } from '../dhcp/option-table.ts';
 import type { ServerAnswer } from './ask-servers.ts';
 
-/** What matters of an answer, read once. */
+/** The relevant fields of a reply. */
 export interface AnswerFacts {
-  /** Option 54, or where the datagram came from. */
+  /** Option 54, or else the datagram's source address. */
   readonly server: string;
   readonly hasServerIdentifier: boolean;
-  /** Absent for a server that only adds a boot file. */
+  /** Absent for a ProxyDHCP server. */
   readonly offeredAddress?: string;
   readonly bootFile?: string;
   readonly vendorClass?: 'PXEClient' | 'HTTPClient';
-  /** PXE discovery control has bit 3: the boot file of this very answer is taken. */
+  /** Bit 3 of PXE discovery control is set: the client uses this reply's boot file directly. */
   readonly skipsDiscovery: boolean;
 }
 
@@ -33,26 +33,26 @@ export function readAnswer({ from, packet }: ServerAnswer): AnswerFacts {
 }
 
 /**
- * What firmware that asked this way makes of the answer. EDK2 weighs offers in this order: an address with option 60 and
- * 43, an address beside a proxy with 43, an address with option 60 alone, an address beside a proxy with option 60
- * alone, an address with a file name (NetworkPkg/UefiPxeBcDxe).
+ * Describes how the simulated firmware would react to a reply. EDK2 ranks offers in this order: an address with options
+ * 60 and 43, an address plus a proxy offer with 43, an address with option 60 only, an address plus a proxy offer with
+ * option 60 only, an address with a file name (NetworkPkg/UefiPxeBcDxe).
  */
 export function describeAnswer(answer: ServerAnswer): string {
   const { asker } = answer;
   const facts = readAnswer(answer);
   const isUefi = asker.architecture !== 0;
-  if (isUefi && !facts.hasServerIdentifier) return 'UEFI drops it: it has no server identifier (option 54)';
+  if (isUefi && !facts.hasServerIdentifier) return 'ignores the offer: UEFI requires a server identifier (option 54)';
   if (asker.transport === 'http') return describeForHttp(facts);
   if (facts.vendorClass !== 'PXEClient') {
-    if (facts.offeredAddress === undefined) return 'nothing: it gives no address and is no proxy';
-    if (facts.bootFile === undefined) return 'takes the address';
-    return `takes the address, and boots ${facts.bootFile} where no proxy answers`;
+    if (facts.offeredAddress === undefined) return 'ignores the offer: it has no address and is not a ProxyDHCP offer';
+    if (facts.bootFile === undefined) return 'accepts the address';
+    return `accepts the address, and boots ${facts.bootFile} if no ProxyDHCP server responds`;
   }
   if (facts.skipsDiscovery && facts.bootFile !== undefined) return `boots ${facts.bootFile}`;
-  return `asks ${facts.server} on port 4011, and stops with PXE-E16 when nobody answers there`;
+  return `queries ${facts.server} on port 4011, and fails with PXE-E16 if it does not respond`;
 }
 
 function describeForHttp({ vendorClass, bootFile, offeredAddress }: AnswerFacts): string {
   if (vendorClass === 'HTTPClient' && bootFile !== undefined) return `boots ${bootFile}`;
-  return offeredAddress === undefined ? 'nothing: it is no HTTP boot offer' : 'takes the address';
+  return offeredAddress === undefined ? 'ignores the offer: it is not an HTTP boot offer' : 'accepts the address';
 }

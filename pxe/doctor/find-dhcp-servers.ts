@@ -3,7 +3,7 @@ import { noAddress } from '../dhcp/dhcp-packet.ts';
 import { optionValue } from '../dhcp/option-table.ts';
 import { type AskServersOptions, askServers } from './ask-servers.ts';
 
-/** dnsmasq looks for three seconds whether an address is free before it offers it. */
+/** dnsmasq probes an address for three seconds before it offers it. */
 const patience: Millis = seconds(5);
 
 export interface FoundDhcpServer {
@@ -12,7 +12,7 @@ export interface FoundDhcpServer {
   readonly offered: string;
 }
 
-/** Every server but us that offers an address on the network of this address. It takes five seconds. */
+/** Finds the other servers that offer addresses on this address's network. Takes five seconds. */
 export async function findDhcpServers(
   options: Omit<AskServersOptions, 'patience'>,
 ): Promise<readonly FoundDhcpServer[]> {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { findingIds } from './finding.ts';
 
-it.each(findingIds)('docs/doctor.md says what %s means and what to do', (id) => {
+it.each(findingIds)('docs/doctor.md documents %s', (id) => {
   const row = readFileSync('docs/doctor.md', 'utf8')
     .split('\n')
     .find((line) => line.startsWith(`| \`${id}\` |`));

@@ -1,4 +1,4 @@
-/** Stable names of what the doctor looks at: docs/doctor.md has a row for each. */
+/** Stable ids of the `doctor boot` checks. docs/doctor.md has a row for each. */
 export const findingIds = [
   'boot/dhcp-server',
   'boot/option-60-alone',
@@ -25,12 +25,12 @@ export const findingIds = [
 
 export type FindingId = (typeof findingIds)[number];
 
-/** One thing that was looked at. `unknown` is what could not be looked at: it is never a pass. */
+/** The result of one check. `unknown` means that it could not be evaluated, and never counts as a pass. */
 export interface Finding {
   readonly id: FindingId;
   readonly verdict: 'pass' | 'warn' | 'fail' | 'unknown';
-  /** One sentence with what was seen. */
+  /** One sentence that describes the observation. */
   readonly says: string;
-  /** What to do about it; absent when there is nothing to do. */
+  /** Absent if no action is needed. */
   readonly remedy?: string;
 }

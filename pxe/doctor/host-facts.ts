@@ -1,6 +1,6 @@
 import type { Architecture } from '../decision/client-architecture.ts';
 
-/** What was read of the host that is to serve boots. What could not be read is absent. */
+/** Facts about the host that will run the boot server. Facts that could not be read are absent. */
 export interface HostFacts {
   readonly interface?: {
     readonly name: string;
@@ -15,19 +15,19 @@ export interface HostFacts {
     readonly path: string;
     readonly sizeBytes?: number;
   }[];
-  /** With boot.assets: which images the rack boots from, and which of them are not in the cache as pinned. */
+  /** With boot.assets: the number of assets that the rack needs, and those that are not cached as pinned. */
   readonly cache?: { readonly wanted: number; readonly missing: readonly string[] };
-  /** With boot.assets: the factory that they come from, asked only when something is missing; `why` it cannot be. */
+  /** With boot.assets: the Image Factory, probed only if an asset is missing. `why` is set if the probe failed. */
   readonly factory?: { readonly origin: string; readonly isNeeded: boolean; readonly why?: string };
-  /** iPXE programs that were found, with their names in the boot-file table. */
+  /** The iPXE binaries that were found, with their names in the boot-file table. */
   readonly loaders?: {
     readonly found: readonly { readonly name: string; readonly path: string; readonly version?: string }[];
-    /** Of the machines of the rack; both where no rack file says it. */
+    /** The architectures of the rack's machines; both if there is no rack file. */
     readonly architectures: readonly Architecture[];
-    /** Whether the rack file wants a machine to go through iPXE although UEFI could do without. */
+    /** Whether the rack file makes any machine boot through iPXE, which UEFI does not otherwise need. */
     readonly isWanted: boolean;
   };
-  /** Of the file system that the state directory is on. */
+  /** Free space on the state directory's filesystem. */
   readonly freeBytes?: number;
   readonly now: Date;
   readonly isClockSynchronized?: boolean;
@@ -36,15 +36,15 @@ export interface HostFacts {
 export interface HostPort {
   readonly protocol: 'UDP' | 'TCP';
   readonly port: number;
-  /** What we want it for. */
+  /** The service that needs the port. */
   readonly service: 'dhcp' | 'proxydhcp' | 'tftp' | 'http';
-  /** Program and pid of who has it. */
+  /** The process that holds the port. */
   readonly holder?: { readonly program: string; readonly pid: number };
 }
 
 export interface Firewall {
-  /** Chains that see packets to this host and drop what no rule lets in. */
+  /** Input chains that drop packets by default. */
   readonly dropping: readonly string[];
-  /** Destination ports that a rule of such a chain names. */
+  /** Destination ports that any rule mentions. */
   readonly namedPorts: readonly number[];
 }

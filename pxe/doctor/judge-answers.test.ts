@@ -27,8 +27,8 @@ function answerOf(asker: Asker, options: Options, header: Partial<DhcpPacket> = 
 const idsOf = (...answers: ReturnType<typeof answerOf>[]) =>
   judgeAnswers(answers, ['10.0.0.2']).map(({ id, verdict }) => `${verdict} ${id}`);
 
-describe('the questions of the doctor', () => {
-  it.each(askers)('look to a boot server like firmware: $name', (asker) => {
+describe('DHCP probes', () => {
+  it.each(askers)('are identified as firmware by a boot server: $name', (asker) => {
     expect(identifyClient(composeDiscover(asker, noise), 'dhcp')).toMatchObject({
       kind: 'client',
       client: { architectures: [asker.architecture], mac: '02:04:05:06:07:08' },
@@ -36,26 +36,28 @@ describe('the questions of the doctor', () => {
   });
 });
 
-describe('what the doctor makes of the answers', () => {
-  it('is content with a server that gives addresses and says nothing of booting', () => {
+describe('evaluating DHCP replies', () => {
+  it('passes a server that offers addresses without boot options', () => {
     const answer = answerOf(pxe, {});
     expect(idsOf(answer)).toEqual(['pass boot/dhcp-server']);
-    expect(describeAnswer(answer)).toBe('takes the address');
+    expect(describeAnswer(answer)).toBe('accepts the address');
   });
 
-  it('warns that UEFI stops at a server with option 60 alone', () => {
+  it('fails a server that sends option 60 without option 43', () => {
     const answer = answerOf(pxe, { vendorClass: 'PXEClient' });
     expect(idsOf(answer, answerOf(http, {}))).toEqual(['pass boot/dhcp-server', 'fail boot/option-60-alone']);
-    expect(describeAnswer(answer)).toMatch(/^asks 10\.0\.0\.1 on port 4011.*PXE-E16/);
+    expect(describeAnswer(answer)).toMatch(/^queries 10\.0\.0\.1 on port 4011.*PXE-E16/);
   });
 
-  it('only warns of option 60 alone where the rack file has firmware take its addresses from us', () => {
+  it('only warns about option 60 without option 43 when boot.dhcp is firmware', () => {
     const answers = [answerOf(pxe, { vendorClass: 'PXEClient' })];
     const judged = (dhcp?: 'proxy' | 'firmware') =>
       judgeAnswers(answers, ['10.0.0.2'], dhcp).find(({ id }) => id === 'boot/option-60-alone');
     const { verdict, says, remedy } = judged('firmware') ?? {};
     expect(verdict).toBe('warn');
-    expect(says).toMatch(/UEFI firmware gets its addresses from us.* iPXE may still take the offer of 10\.0\.0\.1/);
+    expect(says).toMatch(
+      /UEFI firmware gets its address from Rackwright.* iPXE may still accept the offer from 10\.0\.0\.1/,
+    );
     expect(remedy).not.toContain('set boot.dhcp');
     expect(judged('proxy')).toMatchObject({
       verdict: 'fail',
@@ -64,7 +66,7 @@ describe('what the doctor makes of the answers', () => {
     expect(judged('proxy')).toEqual(judged());
   });
 
-  it('knows a server that boots machines itself from one whose file name is out of date', () => {
+  it('distinguishes a competing boot server from a stale boot file name', () => {
     const boots = answerOf(pxe, { vendorClass: 'PXEClient', vendorSpecific: skipDiscovery, bootFileName: 'a.efi' });
     expect(idsOf(boots)).toEqual(['pass boot/dhcp-server', 'fail boot/foreign-boot-file']);
     expect(describeAnswer(boots)).toBe('boots a.efi');
@@ -75,7 +77,7 @@ describe('what the doctor makes of the answers', () => {
     expect(describeAnswer(overHttp)).toBe('boots http://10.0.0.1/a.efi');
   });
 
-  it('tells a second proxy from our own', () => {
+  it('distinguishes a second ProxyDHCP server from Rackwright', () => {
     const proxy = (serverIdentifier: string) =>
       answerOf(
         pxe,
@@ -87,19 +89,19 @@ describe('what the doctor makes of the answers', () => {
     expect(idsOf(gives, proxy('10.0.0.3'))).toEqual(['pass boot/dhcp-server', 'fail boot/second-proxy']);
   });
 
-  it('fails where nobody gives addresses, and warns of two that do', () => {
+  it('fails without a DHCP server and warns about two', () => {
     expect(idsOf()).toEqual(['fail boot/dhcp-server']);
     expect(idsOf(answerOf(pxe, {}), answerOf(pxe, { serverIdentifier: '10.0.0.9' }))).toEqual([
       'warn boot/dhcp-server',
     ]);
   });
 
-  it('names a server that UEFI cannot hear', () => {
+  it('warns about a server without a server identifier', () => {
     const answer = answerOf(pxe, {});
     const { packet } = answer;
     const options = new Map([...packet.options].filter(([code]) => code !== 54));
     const mute = { ...answer, packet: { ...packet, options } };
     expect(idsOf(mute)).toEqual(['pass boot/dhcp-server', 'warn boot/no-server-identifier']);
-    expect(describeAnswer(mute)).toMatch(/^UEFI drops it/);
+    expect(describeAnswer(mute)).toMatch(/^ignores the offer: UEFI requires/);
   });
 });

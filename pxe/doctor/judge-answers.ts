@@ -4,8 +4,8 @@ import { type AnswerFacts, readAnswer } from './describe-answer.ts';
 import type { Finding } from './finding.ts';
 
 /**
- * What the servers of a network mean for machines that are to boot from us. `ours` are the addresses of this host, `dhcp` is
- * `boot.dhcp` of the rack file where there is one.
+ * Evaluates whether the network's DHCP servers interfere with booting from Rackwright. `ours` lists this host's
+ * addresses; `dhcp` is the rack file's `boot.dhcp`, if there is one.
  */
 export function judgeAnswers(
   answers: readonly ServerAnswer[],
@@ -25,8 +25,8 @@ export function judgeAnswers(
       (server, { bootFile = '' }) => ({
         id: 'boot/second-proxy',
         verdict: 'fail',
-        says: `${server} is a second boot server: it offers ${bootFile}, and machines take whoever is first`,
-        remedy: `Stop the boot service at ${server}, or keep it from this network.`,
+        says: `${server} is a second boot server: it offers ${bootFile}, and machines use whichever offer arrives first`,
+        remedy: `Stop the boot service on ${server}, or isolate it from this network.`,
       }),
     ),
     ...perServer(
@@ -34,8 +34,8 @@ export function judgeAnswers(
       (server, { bootFile = '' }) => ({
         id: 'boot/foreign-boot-file',
         verdict: 'fail',
-        says: `${server} gives addresses and tells machines to boot ${bootFile}: they will not boot from us`,
-        remedy: `Take options 43, 60, 66 and 67 out of the DHCP server ${server}.`,
+        says: `DHCP server ${server} directs machines to boot ${bootFile}, so they will not boot from Rackwright`,
+        remedy: `Remove options 43, 60, 66 and 67 from DHCP server ${server}.`,
       }),
     ),
     ...perServer(
@@ -46,8 +46,8 @@ export function judgeAnswers(
       (server, { bootFile = '' }) => ({
         id: 'boot/stale-boot-file',
         verdict: 'warn',
-        says: `${server} names a boot file (${bootFile}) in its DHCP answers: UEFI machines pass over it while we answer, other firmware may not`,
-        remedy: `Take options 66 and 67 (next-server, filename) out of the DHCP server ${server}.`,
+        says: `DHCP server ${server} sends a boot file name (${bootFile}): UEFI ignores it while Rackwright responds, but other firmware may not`,
+        remedy: `Remove options 66 and 67 (next-server, filename) from DHCP server ${server}.`,
       }),
     ),
     ...perServer(
@@ -55,8 +55,8 @@ export function judgeAnswers(
       (server) => ({
         id: 'boot/no-server-identifier',
         verdict: 'warn',
-        says: `${server} answers without a server identifier (option 54): UEFI machines do not hear it`,
-        remedy: `Have the server at ${server} send option 54, or let another one give addresses.`,
+        says: `${server} replies without a server identifier (option 54), so UEFI machines ignore it`,
+        remedy: `Configure ${server} to send option 54, or use another DHCP server.`,
       }),
     ),
   ];
@@ -65,26 +65,28 @@ export function judgeAnswers(
 const boots = ({ vendorClass, bootFile, skipsDiscovery }: AnswerFacts) =>
   bootFile !== undefined && (vendorClass === 'HTTPClient' || (vendorClass === 'PXEClient' && skipsDiscovery));
 
-/** Firmware then asks the DHCP server itself for a boot server (BINL). */
+/** Option 60 without discovery control makes firmware query the DHCP server itself for a boot server (BINL). */
 const isBareClass = (facts: AnswerFacts) =>
   facts.offeredAddress !== undefined && facts.vendorClass === 'PXEClient' && !facts.skipsDiscovery;
 
-/** An offer of ours with an address and a boot file wins with UEFI; iPXE takes the first address that comes. */
+/**
+ * UEFI prefers Rackwright's offer if it has both an address and a boot file. iPXE accepts the first address offered.
+ */
 function judgeBareClass(server: string, givesAddresses: boolean): Finding {
   const id = 'boot/option-60-alone';
-  const remedy = `Take option 60 (vendor class PXEClient) out of the DHCP server ${server}, as docs/runbooks/option-60.md says for yours; if you may not, `;
+  const remedy = `Remove option 60 (vendor class PXEClient) from DHCP server ${server} (see docs/runbooks/option-60.md). If that is not possible, `;
   if (givesAddresses) {
     return {
       id,
       verdict: 'warn',
-      says: `${server} sends option 60 without option 43: UEFI firmware gets its addresses from us (boot.dhcp: firmware) and boots, iPXE may still take the offer of ${server} and finds nothing to boot`,
-      remedy: `${remedy}send no machine through iPXE here.`,
+      says: `${server} sends option 60 without option 43: UEFI firmware gets its address from Rackwright (boot.dhcp: firmware) and boots, but iPXE may still accept the offer from ${server} and find nothing to boot`,
+      remedy: `${remedy}do not boot through iPXE on this network.`,
     };
   }
   return {
     id,
     verdict: 'fail',
-    says: `${server} sends option 60 without option 43: UEFI machines will ask it on port 4011 and stop with PXE-E16, whatever we offer`,
+    says: `${server} sends option 60 without option 43: UEFI machines will query it on port 4011 and fail with PXE-E16, regardless of what Rackwright offers`,
     remedy: `${remedy}set boot.dhcp to firmware.`,
   };
 }
@@ -97,23 +99,23 @@ function judgeAddresses(facts: readonly AnswerFacts[]): Finding[] {
       {
         id: 'boot/dhcp-server',
         verdict: 'fail',
-        says: 'Nobody offers an address: machines cannot boot over the network, whatever else is right',
-        remedy: 'Start the DHCP server of this network, or set boot.dhcp to full in the rack file.',
+        says: 'No DHCP server offers an address, so machines cannot boot from the network',
+        remedy: 'Start a DHCP server on this network, or set boot.dhcp to full in the rack file.',
       },
     ];
   }
-  if (givers.length === 1) return [{ id: 'boot/dhcp-server', verdict: 'pass', says: `${first} gives addresses` }];
+  if (givers.length === 1) return [{ id: 'boot/dhcp-server', verdict: 'pass', says: `${first} offers addresses` }];
   return [
     {
       id: 'boot/dhcp-server',
       verdict: 'warn',
-      says: `${givers.join(' and ')} both give addresses: machines take one by chance`,
-      remedy: 'Leave one DHCP server on this network, unless the two are one pair that shares its leases.',
+      says: `${givers.join(' and ')} each offer addresses, so machines may use any of them`,
+      remedy: 'Run only one DHCP server on this network, unless they are a failover pair that shares leases.',
     },
   ];
 }
 
-/** One finding a server, although each kind of firmware had its own answer from it. */
+/** Returns one finding per server, although each simulated firmware got its own reply. */
 function perServer(
   answers: readonly { readonly facts: AnswerFacts }[],
   find: (server: string, facts: AnswerFacts) => Finding,

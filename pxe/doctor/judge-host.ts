@@ -1,15 +1,16 @@
+import { plural } from '../../core/values/plural.ts';
 import { loaderNames } from '../ipxe/loader-names.ts';
 import type { Finding } from './finding.ts';
 import type { HostFacts, HostPort } from './host-facts.ts';
 
 const mebibyte = 2 ** 20;
-/** A Talos UKI is near 100 MiB; one of a few kilobytes is a page that says "not found". */
+/** A Talos UKI is about 100 MiB. A file of a few kilobytes is probably an HTTP error page. */
 const smallestUkiBytes = 16 * mebibyte;
 const wantedFreeBytes = 512 * mebibyte;
-/** The beginning of 2026: no clock that was ever set shows a time before this program was written. */
+/** The start of 2026. An earlier time predates this program, so the clock was never set. */
 const earliestMs = 1_767_225_600_000;
 
-/** What stands in the way of serving boots on this host. */
+/** Evaluates whether this host can run the boot server. */
 export function judgeHost(facts: HostFacts): Finding[] {
   return [
     ...judgeInterface(facts.interface),
@@ -31,8 +32,8 @@ function judgeInterface(link: HostFacts['interface']): Finding[] {
       {
         id,
         verdict: 'fail',
-        says: 'There is no such interface',
-        remedy: 'Name the one that leads to the machines: network.interface in the rack file, or --interface.',
+        says: 'The interface does not exist',
+        remedy: 'Set network.interface in the rack file, or --interface, to the interface on the provisioning network.',
       },
     ];
   }
@@ -44,7 +45,7 @@ function judgeInterface(link: HostFacts['interface']): Finding[] {
             id,
             verdict: 'fail',
             says: `${name} has no IPv4 address`,
-            remedy: `Give ${name} an address and bring it up.`,
+            remedy: `Assign an address to ${name} and bring it up.`,
           },
         ]
       : [{ id, verdict: 'pass', says: `${name} has ${addresses.join(', ')}` }];
@@ -53,31 +54,31 @@ function judgeInterface(link: HostFacts['interface']): Finding[] {
       ? {
           id: 'boot/wireless',
           verdict: 'fail',
-          says: `${name} is wireless: access points keep boot broadcasts from machines, and strangers hear them`,
-          remedy: 'Serve boots on a wired interface.',
+          says: `${name} is wireless: access points may block boot broadcasts, and nearby devices can receive them`,
+          remedy: 'Use a wired interface.',
         }
       : {
           id: 'boot/wireless',
           verdict: isWireless === undefined ? 'unknown' : 'pass',
-          says: `${name} ${isWireless === undefined ? 'may be wireless: that could not be read' : 'is wired'}`,
+          says: isWireless === undefined ? `Cannot determine whether ${name} is wireless` : `${name} is wired`,
         },
     carriesDefaultRoute === true
       ? {
           id: 'boot/default-route',
           verdict: 'warn',
-          says: `${name} leads to the world as well (default route): machines of others may be on it`,
-          remedy: 'Serve boots on an interface that leads to the rack alone, or make sure that this network does.',
+          says: `${name} has the default route, so unrelated machines may be on its network`,
+          remedy: 'Use an interface dedicated to the rack, or make sure that this network has no other machines.',
         }
       : {
           id: 'boot/default-route',
           verdict: carriesDefaultRoute === undefined ? 'unknown' : 'pass',
-          says: carriesDefaultRoute === undefined ? 'The routes could not be read' : `${name} carries no default route`,
+          says: carriesDefaultRoute === undefined ? 'Cannot read the routing table' : `${name} has no default route`,
         },
   );
   return findings;
 }
 
-/** By the program that was started, as `HostPort.holder` names it: `node rackwright.js (pid 812)`. */
+/** Whether the program that holds a port is Rackwright, such as `node rackwright.js`. */
 const isOurs = (program: string) => /(^|\s)rackwright(\.js)?$/.test(program);
 
 function judgePort({ protocol, port, service, holder: owner }: HostPort): Finding {
@@ -85,22 +86,22 @@ function judgePort({ protocol, port, service, holder: owner }: HostPort): Findin
   if (owner === undefined) return { id, verdict: 'pass', says: `${protocol} port ${port} is free for ${service}` };
   const holder = `${owner.program} (pid ${owner.pid})`;
   if (isOurs(owner.program))
-    return { id, verdict: 'pass', says: `Rackwright is at work, and has ${protocol} port ${port} (${holder})` };
+    return { id, verdict: 'pass', says: `${protocol} port ${port} is in use by Rackwright (${holder})` };
   if (owner.program === 'systemd') {
-    const says = `systemd has ${protocol} port ${port} for a socket unit`;
+    const says = `${protocol} port ${port} is in use by a systemd socket unit`;
     const remedy =
-      'Look with systemctl list-sockets: rackwright-boot-*.socket is right, any other unit has to be stopped.';
+      'Run systemctl list-sockets. rackwright-boot-*.socket is expected; stop any other unit on this port.';
     return { id, verdict: 'warn', says, remedy };
   }
-  // A DHCP server for addresses on this very host can have the port beside us.
+  // A DHCP server on this host can share the port with Rackwright.
   const isShared = service === 'dhcp';
   return {
     id,
     verdict: isShared ? 'warn' : 'fail',
-    says: `${holder} has ${protocol} port ${port}, which ${service} needs`,
+    says: `${protocol} port ${port}, needed for ${service}, is in use by ${holder}`,
     remedy: isShared
-      ? 'It may stay when it gives addresses only; one that serves boots has to be stopped.'
-      : `Stop ${holder}, or give ${service} another port under boot.ports.`,
+      ? 'It can keep running if it only assigns addresses. Stop it if it serves boot files.'
+      : `Stop ${holder}, or set another port for ${service} under boot.ports.`,
   };
 }
 
@@ -110,39 +111,38 @@ function judgeFirewall({ firewall, ports }: HostFacts): Finding {
     return {
       id,
       verdict: 'unknown',
-      says: 'The firewall rules of this host could not be read (nft)',
-      remedy: 'Run this as root, with nft installed, or look for yourself.',
+      says: 'Cannot read the firewall rules (nft)',
+      remedy: 'Run this command as root with nft installed, or check the rules manually.',
     };
   }
-  if (firewall.dropping.length === 0) return { id, verdict: 'pass', says: 'No firewall chain drops what comes in' };
+  if (firewall.dropping.length === 0) return { id, verdict: 'pass', says: 'No firewall chain drops incoming traffic' };
   const closed = ports.filter(({ port }) => !firewall.namedPorts.includes(port));
   const list = closed.map(({ protocol, port }) => `${protocol} ${port}`).join(', ');
   const chains = firewall.dropping.join(', ');
   if (closed.length === 0) {
-    return { id, verdict: 'pass', says: `The firewall (${chains}) has rules for every port that boots need` };
+    return { id, verdict: 'pass', says: `The firewall (${chains}) has rules for all boot ports` };
   }
   return {
     id,
     verdict: 'fail',
-    says: `The firewall (${chains}) drops what no rule lets in, and no rule names ${list}`,
-    remedy: `Let ${list} in on the interface to the machines.`,
+    says: `The firewall (${chains}) drops by default and has no rule for ${list}`,
+    remedy: `Allow ${list} on the provisioning interface.`,
   };
 }
 
 function judgeUki({ architecture, path, sizeBytes }: HostFacts['ukis'][number]): Finding {
   const id = `boot/uki-${architecture}` as const;
-  const remedy = `Put the Talos UKI for ${architecture} there (rackwright assets pull), or correct boot.uki.${architecture}.`;
-  if (sizeBytes === undefined) return { id, verdict: 'fail', says: `There is no file ${path}`, remedy };
+  const remedy = `Put the Talos UKI for ${architecture} at that path (rackwright assets pull), or correct boot.uki.${architecture}.`;
+  if (sizeBytes === undefined) return { id, verdict: 'fail', says: `${path} does not exist`, remedy };
   if (sizeBytes < smallestUkiBytes) {
-    return { id, verdict: 'fail', says: `${path} has ${sizeBytes} bytes, which is no Talos UKI`, remedy };
+    return { id, verdict: 'fail', says: `${path} is too small for a Talos UKI (${plural(sizeBytes, 'byte')})`, remedy };
   }
-  return { id, verdict: 'pass', says: `${path} has ${Math.round(sizeBytes / mebibyte)} MiB` };
+  return { id, verdict: 'pass', says: `${path} is ${Math.round(sizeBytes / mebibyte)} MiB` };
 }
 
 function judgeCache({ wanted, missing }: NonNullable<HostFacts['cache']>): Finding {
   const id = 'boot/cache';
-  if (missing.length === 0)
-    return { id, verdict: 'pass', says: `All ${wanted} images of this rack are in the cache, as pinned` };
+  if (missing.length === 0) return { id, verdict: 'pass', says: `${wanted}/${wanted} pinned assets are cached` };
   return {
     id,
     verdict: 'fail',
@@ -151,7 +151,10 @@ function judgeCache({ wanted, missing }: NonNullable<HostFacts['cache']>): Findi
   };
 }
 
-/** The firmware of machines is not known here: what UEFI is sent through has to be there, BIOS machines there may be none. */
+/**
+ * The machines' firmware is unknown here. A missing iPXE that the rack file requires fails; one that only BIOS machines
+ * would need is a warning.
+ */
 function judgeLoaders({ found, architectures, isWanted }: NonNullable<HostFacts['loaders']>): Finding {
   const id = 'boot/ipxe';
   const there = found.map(({ name }) => name);
@@ -159,49 +162,55 @@ function judgeLoaders({ found, architectures, isWanted }: NonNullable<HostFacts[
     loaderNames({ architectures, firmware }).filter((name) => !there.includes(name));
   const bios = missingFor('bios');
   const uefi = isWanted ? missingFor('uefi') : [];
-  const remedy = 'Install Debian’s package ipxe, or name a directory with iPXE as boot.ipxe in the rack file.';
+  const remedy =
+    'Install the Debian package ipxe, or set boot.ipxe in the rack file to a directory with iPXE binaries.';
   if (uefi.length > 0) {
-    const says = `The rack file sends machines through iPXE, and this was not found: ${[...uefi, ...bios].join(', ')}`;
+    const says = `The rack file requires iPXE, but ${[...uefi, ...bios].join(', ')} could not be found`;
     return { id, verdict: 'fail', says, remedy };
   }
   if (bios.length > 0) {
-    const others = isWanted ? 'UEFI machines have theirs' : 'UEFI machines need none';
+    const others = isWanted ? 'iPXE for UEFI machines is available' : 'UEFI machines do not need it';
     const says = `${bios.join(', ')} (iPXE) was not found: BIOS machines cannot boot; ${others}`;
     return { id, verdict: 'warn', says, remedy };
   }
   const list = found.map(({ name, version, path }) => `${name} ${version ?? ''} (${path})`.replace('  ', ' '));
   if (list.length === 0) return { id, verdict: 'pass', says: 'No machine of this rack needs iPXE' };
-  return { id, verdict: 'pass', says: `iPXE is there for machines that need it: ${list.join(', ')}` };
+  return { id, verdict: 'pass', says: `iPXE is available: ${list.join(', ')}` };
 }
 
 function judgeFactory({ origin, isNeeded, why }: NonNullable<HostFacts['factory']>): Finding {
   const id = 'boot/factory';
-  if (!isNeeded)
-    return { id, verdict: 'pass', says: `${origin} was not asked: all that the rack boots from is here already` };
-  if (why === undefined) return { id, verdict: 'pass', says: `${origin} answers: what is missing can be fetched` };
+  if (!isNeeded) return { id, verdict: 'pass', says: `${origin} was not contacted: all boot assets are cached` };
+  if (why === undefined)
+    return { id, verdict: 'pass', says: `${origin} is reachable, so missing assets can be downloaded` };
   return {
     id,
     verdict: 'fail',
-    says: `${origin} ${why}, and images of this rack are still to be fetched from it`,
+    says: `Assets are missing from the cache, and ${origin} ${why}`,
     remedy:
-      'Run rackwright assets pull where it is reachable, and assets export there and assets import here; or name a mirror as talos.factory.',
+      'Run rackwright assets pull and assets export on a host that can reach it, then assets import here; or set talos.factory to a mirror.',
   };
 }
 
 function judgeSpace(freeBytes: number | undefined): Finding {
   const id = 'boot/disk-space';
-  if (freeBytes === undefined) return { id, verdict: 'unknown', says: 'The free space could not be read' };
-  const says = `${Math.round(freeBytes / mebibyte)} MiB are free for the journal and boot files`;
+  if (freeBytes === undefined) return { id, verdict: 'unknown', says: 'Cannot determine the free disk space' };
+  const says = `${Math.round(freeBytes / mebibyte)} MiB free for the journal and boot files`;
   if (freeBytes >= wantedFreeBytes) return { id, verdict: 'pass', says };
-  return { id, verdict: 'fail', says, remedy: 'Make room: a journal that cannot be written stops an install.' };
+  return {
+    id,
+    verdict: 'fail',
+    says,
+    remedy: 'Free up disk space. An install stops if the journal cannot be written.',
+  };
 }
 
 function judgeClock({ now, isClockSynchronized }: HostFacts): Finding {
   const id = 'boot/clock';
-  const says = `This host says ${now.toISOString().slice(0, 19)}Z`;
-  const remedy = 'Set the clock (NTP): certificates are good from a time on, and machines refuse those of tomorrow.';
-  if (now.getTime() < earliestMs) return { id, verdict: 'fail', says: `${says}, which is long ago`, remedy };
-  if (isClockSynchronized === true) return { id, verdict: 'pass', says: `${says}, and its clock is synchronised` };
-  if (isClockSynchronized === false) return { id, verdict: 'warn', says: `${says}, and nobody sets its clock`, remedy };
-  return { id, verdict: 'unknown', says: `${says}; whether somebody sets its clock could not be read`, remedy };
+  const says = `The host clock reads ${now.toISOString().slice(0, 19)}Z`;
+  const remedy = 'Synchronize the clock with NTP. Machines reject certificates that are not yet valid.';
+  if (now.getTime() < earliestMs) return { id, verdict: 'fail', says: `${says}, which is in the past`, remedy };
+  if (isClockSynchronized === true) return { id, verdict: 'pass', says: `${says} and is synchronized` };
+  if (isClockSynchronized === false) return { id, verdict: 'warn', says: `${says} and is not synchronized`, remedy };
+  return { id, verdict: 'unknown', says: `${says}; cannot determine whether it is synchronized`, remedy };
 }

@@ -12,7 +12,7 @@ const ports = (right: unknown) => ({
 const parse = (...nftables: object[]) => parseNft(JSON.stringify({ nftables }));
 
 describe('parseNft', () => {
-  it('names the chains that drop, and every port that a rule lets in, as nft 1.0.6 prints them', () => {
+  it('lists dropping chains and allowed ports from nft 1.0.6 output', () => {
     const accept = { accept: null };
     expect(
       parse(
@@ -26,13 +26,13 @@ describe('parseNft', () => {
     ).toEqual({ dropping: ['filter input'], namedPorts: [67, 69, 8000, 8001, 8002, 4011] });
   });
 
-  it('takes a last rule that drops everything for a policy', () => {
+  it('treats an unconditional drop rule as a drop policy', () => {
     expect(parse(chain('accept'))?.dropping).toEqual([]);
     expect(parse(chain('accept'), rule({ drop: null }))?.dropping).toEqual(['filter input']);
     expect(parse(chain('accept'), rule(ports(22), { drop: null }))?.dropping).toEqual([]);
   });
 
-  it('gives facts or nothing for any text', () => {
+  it('parses any text without throwing', () => {
     fc.assert(fc.property(fc.string(), (text) => void parseNft(text)));
     fc.assert(fc.property(fc.json(), (text) => void parseNft(text)));
   });

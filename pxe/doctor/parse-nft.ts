@@ -14,7 +14,7 @@ const portMatch = z.object({
 });
 const verdictOf = z.union([z.object({ drop: z.null() }), z.object({ reject: z.unknown() })]);
 
-/** Reads `nft -j list ruleset` (libnftables-json(5)); `undefined` for what is none. */
+/** Parses the output of `nft -j list ruleset` (libnftables-json(5)). `undefined` if it is invalid. */
 export function parseNft(text: string): Firewall | undefined {
   let json: unknown;
   try {
@@ -28,13 +28,13 @@ export function parseNft(text: string): Firewall | undefined {
   const inputs = parsed.data.nftables.flatMap(({ chain }) => keep(inputChain, chain));
   const rulesOf = ({ table, name }: z.output<typeof inputChain>) =>
     rules.filter((rule) => rule.table === table && rule.chain === name);
-  // Also a last rule without a condition drops everything.
+  // A final unconditional drop rule has the same effect as a drop policy.
   const dropping = inputs.filter(
     (chain) =>
       chain.policy === 'drop' ||
       rulesOf(chain).some(({ expr }) => expr.length === 1 && verdictOf.safeParse(expr[0]).success),
   );
-  // Ports are looked for in every rule, because input chains jump into others.
+  // Search all rules for ports, because input chains jump to other chains.
   const named = rules.flatMap(({ expr }) => expr.flatMap((one) => keep(portMatch, one)));
   return {
     dropping: dropping.map(({ table, name }) => `${table} ${name}`),

@@ -30,7 +30,7 @@ const ask = (path: string, remoteAddress = machine, method = 'GET') =>
 const offer = () => urls.offer({ mac, config, to: machine, validFor: minutes(10) });
 
 describe('ConfigUrls', () => {
-  it('gives a config to its machine, once', () => {
+  it('serves a config to its machine once', () => {
     const path = offer();
     const response = ask(path);
     expect(response).toMatchObject({
@@ -42,7 +42,7 @@ describe('ConfigUrls', () => {
     expect(ask(path)?.status).toBe(404);
   });
 
-  it('lets it be fetched again when it broke off, but not twice at a time', () => {
+  it('allows a retry after an interrupted download, but no concurrent downloads', () => {
     const path = offer();
     const first = ask(path);
     expect(ask(path)?.status).toBe(404);
@@ -50,7 +50,7 @@ describe('ConfigUrls', () => {
     expect(ask(path)?.status).toBe(200);
   });
 
-  it('tells HEAD the size, and is not used up by it', () => {
+  it('answers HEAD without consuming the URL', () => {
     const path = offer();
     expect(ask(path, machine, 'HEAD')).toEqual({
       status: 200,
@@ -63,12 +63,12 @@ describe('ConfigUrls', () => {
     expect(ask(path)?.status).toBe(200);
   });
 
-  it('gives it to nobody else, and says that somebody asked', () => {
+  it('rejects and reports a request from another address', () => {
     expect(ask(offer(), '10.0.0.66')).toEqual({ status: 404, headers: { 'Content-Length': '0' } });
     expect(events).toMatchObject([{ type: 'packet.dropped', from: '10.0.0.66' }]);
   });
 
-  it('gives it to its machine at the address that it has now, and to nobody while it has none', () => {
+  it('serves only the machine’s current address', () => {
     const path = offer();
     address = undefined;
     expect(ask(path)?.status).toBe(404);
@@ -76,24 +76,24 @@ describe('ConfigUrls', () => {
     expect([ask(path)?.status, ask(path, '10.0.0.10')?.status]).toEqual([404, 200]);
   });
 
-  it('forgets it when its time is over, and when the machine is offered another', async () => {
+  it('invalidates a URL on expiry and when a new one is issued', async () => {
     const [early, late] = [offer(), offer()];
     expect(ask(early)?.status).toBe(404);
     await clock.advance(minutes(10));
     expect(ask(late)?.status).toBe(404);
   });
 
-  it('has another URL each time, of 24 random bytes', () => {
+  it('generates each URL from 24 random bytes', () => {
     const paths = [offer(), offer()];
     expect(new Set(paths).size).toBe(2);
     for (const path of paths) expect(path).toMatch(/^\/config\/[\w-]{32}$/);
   });
 
-  it('leaves all other paths to others, and guesses at 404', () => {
+  it('ignores other paths and returns 404 for guessed URLs', () => {
     expect([ask('/talos-amd64.efi'), ask('/config'), ask('/config/')?.status]).toEqual([undefined, undefined, 404]);
   });
 
-  it('shows neither the config nor the URL in an event', () => {
+  it('keeps the config and the URL out of events', () => {
     const path = offer();
     ask(path, '10.0.0.66');
     ask(path)?.onFinished?.(config.length);

@@ -5,21 +5,21 @@ import type { MacAddress } from '../../core/values/mac-address.ts';
 import type { Millis } from '../../core/values/millis.ts';
 
 const folder = '/config/';
-/** As unguessable as a key of AES-192. */
+/** 192 bits of entropy. */
 const secretBytes = 24;
 
 export interface ConfigOffer {
-  /** The machine: nobody else gets it. */
+  /** The only machine that may download it. */
   readonly mac: MacAddress;
   readonly config: string;
-  /** The address that asked for it. */
+  /** The address that requested the offer. */
   readonly to: string;
   readonly validFor: Millis;
 }
 
 export interface ConfigAsk {
   readonly emit: Emit;
-  /** The address that a machine has now. */
+  /** Returns a machine's current address. */
   readonly addressOf: (mac: MacAddress) => string | undefined;
 }
 
@@ -29,12 +29,12 @@ interface Held extends ConfigOffer {
 }
 
 /**
- * Configs at URLs that cannot be guessed, each for one machine, once. Which address that machine has is looked up when
- * it is asked for: firmware and Talos may have two. A config is used up when its last byte left; one that broke off may be
- * fetched again, and a newer offer for the same machine at the same address takes the place of the older one: who asks in its name from
- * elsewhere takes none away. Whatever is wrong with a request,
- * the answer is 404, with which Talos goes on without a config, and neither events nor faults ever show the secret part of a
- * URL. HTTP hides nothing on its way, so no config with keys in it may be offered here.
+ * Serves configs at unguessable one-time URLs, each for one machine. The machine's address is looked up at request
+ * time, because firmware and Talos may have different ones. A URL is consumed when its last byte is sent, so an
+ * interrupted download can be retried. A new offer replaces the old one only for the same machine and address, so a
+ * spoofed request from elsewhere cannot invalidate it. An invalid request gets a 404, on which Talos continues without
+ * a config. Events and faults never show the secret part of a URL. HTTP is unencrypted, so configs with secrets must
+ * not be offered here.
  */
 export class ConfigUrls {
   readonly #held = new Map<string, Held>();
@@ -46,7 +46,7 @@ export class ConfigUrls {
     this.#clock = clock;
   }
 
-  /** The path at which this config can be fetched once, such as `/config/8Pq…`; to be put behind the origin of the boot service. */
+  /** Returns a one-time path for this config, such as `/config/8Pq…`, to append to the boot server's origin. */
   offer(offer: ConfigOffer): string {
     const now = this.#clock.monotonic();
     for (const [path, held] of this.#held) {
@@ -57,7 +57,7 @@ export class ConfigUrls {
     return path;
   }
 
-  /** The answer to a request below `/config/`; `undefined` for all other paths. */
+  /** Handles a request under `/config/`. Returns `undefined` for other paths. */
   answer(request: HttpRequest, { emit, addressOf }: ConfigAsk): HttpResponse | undefined {
     if (!request.path.startsWith(folder)) return undefined;
     const held = this.#held.get(request.path);
@@ -65,15 +65,15 @@ export class ConfigUrls {
       emit({ type: 'packet.dropped', from: request.remoteAddress, reason });
       return { status: 404, headers: { 'Content-Length': '0' } };
     };
-    if (held === undefined) return refuse('a config was asked for at a URL that is not, or no longer, valid');
+    if (held === undefined) return refuse('config requested at an unknown or already used URL');
     if (held.until <= this.#clock.monotonic()) {
       this.#held.delete(request.path);
-      return refuse('a config was asked for too late');
+      return refuse('config requested at an expired URL');
     }
     if (request.remoteAddress !== addressOf(held.mac)) {
-      return refuse(`the config of ${held.mac} was asked for by somebody else`);
+      return refuse(`the config of ${held.mac} was requested from another address`);
     }
-    if (held.isLeaving) return refuse(`the config of ${held.mac} is being fetched already`);
+    if (held.isLeaving) return refuse(`the config of ${held.mac} is already being downloaded`);
     const body = new TextEncoder().encode(held.config);
     const headers = {
       'Content-Type': 'application/yaml',

@@ -16,15 +16,15 @@ describe('parseRange', () => {
     ['bytes=0-1,3-4', undefined],
     ['bytes=+1-2', undefined],
     [undefined, undefined],
-  ])('reads %j of ten bytes as %j', (header, range) => {
+  ])('parses %j for a ten-byte file as %j', (header, range) => {
     expect(parseRange(header, 10)).toEqual(range);
   });
 
-  it('has no range in an empty file', () => {
+  it('finds no satisfiable range in an empty file', () => {
     expect([parseRange('bytes=0-', 0), parseRange('bytes=-5', 0)]).toEqual(['unsatisfiable', 'unsatisfiable']);
   });
 
-  it('never leaves the file, whatever is asked', () => {
+  it('never returns a range outside the file', () => {
     const header = fc.oneof(
       fc.string(),
       fc.tuple(fc.nat(), fc.nat()).map(([a, b]) => `bytes=${a}-${b}`),

@@ -1,12 +1,12 @@
-/** The half-open byte range [start, end) that a request wants. */
+/** A half-open byte range [start, end). */
 export interface ByteRange {
   readonly start: number;
   readonly end: number;
 }
 
 /**
- * The one range of a Range header (RFC 9110 section 14.1.2) in a file of this size. `undefined`: there is none, or several,
- * or it is no byte range, and then the whole file is the answer. `unsatisfiable`: none of its bytes exist.
+ * Parses a Range header (RFC 9110 section 14.1.2) for a file of this size. Returns `undefined`, meaning the whole file,
+ * unless it is exactly one byte range, and `unsatisfiable` if the range is outside the file.
  */
 export function parseRange(header: string | undefined, sizeBytes: number): ByteRange | 'unsatisfiable' | undefined {
   const [, first = '', last = ''] = /^bytes=(\d{0,15})-(\d{0,15})$/i.exec(header?.trim() ?? '') ?? [];

@@ -5,7 +5,7 @@ import { findLoaders } from './find-loaders.ts';
 const program = (...words: string[]) => new TextEncoder().encode(`MZ\0${words.join('\0')}\0`);
 
 describe('findLoaders', () => {
-  it('shows version and features of a program that tells them', async () => {
+  it('reads the version and features of an uncompressed binary', async () => {
     expect(
       await findLoaders(filesWith({ '/usr/lib/ipxe/snponly.efi': program('2.0.0+git', 'HTTP', 'HTTPS', 'EFI') })),
     ).toEqual([
@@ -19,7 +19,7 @@ describe('findLoaders', () => {
     ]);
   });
 
-  it('claims nothing of a packed program, whatever words its bytes spell', async () => {
+  it('reports no version or features for a compressed binary', async () => {
     const [found] = await findLoaders(filesWith({ '/usr/lib/ipxe/undionly.kpxe': program('\x01\x02', 'PXE') }));
     expect(found).toEqual({
       name: 'undionly.kpxe',
@@ -29,7 +29,7 @@ describe('findLoaders', () => {
     });
   });
 
-  it('prefers the directory that the operator names, under the names of any distribution', async () => {
+  it('prefers the configured directory and accepts each distribution’s file names', async () => {
     const files = filesWith({
       '/srv/ipxe/snponly-x86_64.efi': program('HTTP'),
       '/usr/lib/ipxe/snponly.efi': program('HTTP'),
@@ -41,7 +41,7 @@ describe('findLoaders', () => {
     ]);
   });
 
-  it('finds nothing where there is nothing', async () => {
+  it('returns an empty list when iPXE is not installed', async () => {
     expect(await findLoaders(filesWith({}))).toEqual([]);
   });
 });

@@ -9,30 +9,30 @@ const loaderDirectories: readonly string[] = [
   '/usr/share/ipxe/x86_64',
 ];
 
-/** A network loader that was found on this machine, and what is known of it. */
+/** An iPXE binary found on this host. */
 export interface FoundLoader {
-  /** As in the boot-file table. */
+  /** Its name in the boot-file table. */
   readonly name: string;
   readonly path: string;
   readonly sizeBytes: number;
-  /** iPXE's own version; `undefined` when the program is packed and does not show it. */
+  /** The iPXE version. Absent for a compressed binary. */
   readonly version?: string;
-  /** In iPXE's words: HTTP, HTTPS, TFTP, iSCSI …; empty when the program is packed and does not show them. */
+  /** iPXE's feature names, such as HTTP, HTTPS, TFTP and iSCSI. Empty for a compressed binary. */
   readonly features: readonly string[];
 }
 
-/** Other names of the same program in the packages of distributions. */
+/** The file names that distributions use for the same binary. */
 const alternatives: Readonly<Record<string, readonly string[]>> = {
   'snponly-arm64.efi': ['snponly-arm64.efi', 'arm64-efi/snponly.efi', 'ipxe-arm64.efi'],
   'snponly.efi': ['snponly.efi', 'ipxe-snponly-x86_64.efi', 'snponly-x86_64.efi'],
 };
 
-/** A loader is smaller than this, or it is none. */
+/** An iPXE binary is smaller than this, so no more is read. */
 const limitBytes = 8 * 1024 * 1024;
 
 /**
- * The iPXE programs on this machine, one a name; the operator's directory is looked at before those of the distributions.
- * They are never part of Rackwright: iPXE has its own licence, and its own releases.
+ * Finds one iPXE binary per name, searching the configured directory before the distributions' ones. Rackwright does
+ * not ship iPXE, which has its own licence and release cycle.
  */
 export async function findLoaders(files: Pick<Files, 'open'>, directory?: string): Promise<readonly FoundLoader[]> {
   const directories = directory === undefined ? loaderDirectories : [directory, ...loaderDirectories];
@@ -68,7 +68,7 @@ async function lookInto(file: ReadableFile, at: { name: string; path: string }):
   const bytes = await file.read(0, Math.min(file.sizeBytes, limitBytes));
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
   const version = /\0(\d+\.\d+\.\d+[+\w.() -]{0,60})\0/.exec(text)?.[1];
-  // A packed program spells a word or two by accident, and never its version.
+  // A compressed binary can contain a feature name by chance, but never its version.
   const features = version === undefined ? [] : featureNames.filter((feature) => text.includes(`\0${feature}\0`));
   return { ...at, sizeBytes: file.sizeBytes, ...(version === undefined ? {} : { version }), features };
 }

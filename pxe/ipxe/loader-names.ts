@@ -1,7 +1,7 @@
 import { bootFiles } from '../decision/boot-file.ts';
 import type { Architecture } from '../decision/client-architecture.ts';
 
-/** Names of the iPXE programs in the boot-file table, each once: all, or those that machines of this kind need. */
+/** Lists the distinct iPXE binaries in the boot-file table, optionally only those for an architecture or firmware. */
 export function loaderNames(
   of: { readonly architectures?: readonly Architecture[]; readonly firmware?: 'bios' | 'uefi' } = {},
 ): readonly string[] {

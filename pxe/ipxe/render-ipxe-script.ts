@@ -1,10 +1,9 @@
 /**
- * The script that starts Talos from iPXE. The kernel is told the name of its initrd, which its EFI stub looks for among
- * the files that iPXE holds; a BIOS kernel gets it from iPXE and does not mind the word. iPXE itself fills in what stands
- * between `${` and `}`.
+ * Renders the iPXE script that boots Talos. The `initrd=` argument lets the kernel's EFI stub find the initrd among
+ * iPXE's files; on BIOS, iPXE passes the initrd directly and the argument is harmless. iPXE expands `${…}` itself.
  */
 export function renderIpxeScript(from: {
-  /** Without a slash at its end. */
+  /** Without a trailing slash. */
   readonly httpOrigin: string;
   readonly linux: string;
   readonly initrd: string;

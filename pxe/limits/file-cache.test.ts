@@ -12,7 +12,7 @@ beforeEach(() => {
   files.revisions.set('/uki', 'one');
 });
 
-/** Where each read of the file began, in MiB. */
+/** The start offset of each read, in MiB. */
 const offsetsRead = () => files.reads.map((read) => Number(/ (\d+)\+/.exec(read)?.[1]) / mebi);
 
 async function bytesOf(cache: FileCache, start: number, end: number): Promise<Uint8Array> {
@@ -33,12 +33,12 @@ describe('FileCache', () => {
     [9 * mebi - 3, 9 * mebi + 100],
     [9 * mebi, 9 * mebi + 1],
     [0, 9 * mebi],
-  ])('gives the bytes %i to %i as they are in the file', async (start, end) => {
+  ])('returns bytes %i to %i of the file', async (start, end) => {
     const bytes = await bytesOf(new FileCache(files), start, end);
     expect(Buffer.from(bytes).equals(content.subarray(start, end))).toBe(true);
   });
 
-  it('reads each piece once for everybody', async () => {
+  it('reads each piece once for all readers', async () => {
     const cache = new FileCache(files);
     await Promise.all([bytesOf(cache, 0, 9 * mebi), bytesOf(cache, 5, 6 * mebi)]);
     await bytesOf(cache, 100, 200);
@@ -46,7 +46,7 @@ describe('FileCache', () => {
     expect(files.openCount).toBe(0);
   });
 
-  it('reads a file anew when its content is another', async () => {
+  it('rereads a file whose content has changed', async () => {
     const cache = new FileCache(files);
     await bytesOf(cache, 0, 10);
     files.contents.set('/uki', new Uint8Array(100).fill(9));
@@ -54,7 +54,7 @@ describe('FileCache', () => {
     expect([...(await bytesOf(cache, 0, 3))]).toEqual([9, 9, 9]);
   });
 
-  it('reads the next piece while one is on its way, so that it need not be waited for', async () => {
+  it('reads the next piece ahead', async () => {
     const cache = new FileCache(files);
     await bytesOf(cache, 0, 10);
     expect(offsetsRead()).toEqual([0, 4]);
@@ -62,7 +62,7 @@ describe('FileCache', () => {
     expect(offsetsRead()).toEqual([0, 4, 8]);
   });
 
-  it('keeps no more than it may, and drops what was not used for longest', async () => {
+  it('evicts the least recently used pieces when over capacity', async () => {
     const cache = new FileCache(files, 8 * mebi);
     for (const start of [0, 4, 8]) await bytesOf(cache, start * mebi, start * mebi + 1);
     await bytesOf(cache, 4 * mebi, 4 * mebi + 1);
@@ -73,7 +73,7 @@ describe('FileCache', () => {
     expect(offsetsRead()).toEqual([0, 4, 8, 0, 8]);
   });
 
-  it('reads nothing ahead where it would push out what is being sent', async () => {
+  it('does not read ahead if that would evict the current piece', async () => {
     const cache = new FileCache(files, 4 * mebi);
     await bytesOf(cache, 0, 10);
     await bytesOf(cache, 20, 30);
@@ -81,9 +81,9 @@ describe('FileCache', () => {
   });
 
   it.each([
-    ['for another', 0],
-    ['when it was read ahead', 4 * mebi],
-  ])('tries a read again that failed %s', async (_when, failing) => {
+    ['for another reader', 0],
+    ['during read-ahead', 4 * mebi],
+  ])('retries a read that failed %s', async (_when, failing) => {
     let failures = 1;
     const open = files.open.bind(files);
     files.open = async (path) => {
@@ -98,7 +98,7 @@ describe('FileCache', () => {
     expect([...(await bytesOf(cache, failing, failing + 2))]).toEqual([...content.subarray(failing, failing + 2)]);
   });
 
-  it('says when there is no file, and passes through what has no revision', async () => {
+  it('returns undefined for a missing file and bypasses files without a revision', async () => {
     const cache = new FileCache(files);
     expect(await cache.open('/nothing')).toBeUndefined();
     files.revisions.clear();

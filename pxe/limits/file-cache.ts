@@ -1,9 +1,9 @@
 import type { Files, ReadableFile } from '../../core/ports.ts';
 
-/** Read from the disk at once, by whoever needs a byte of it first. */
+/** The unit of disk reads. The first reader that needs a byte loads the whole piece. */
 const pieceBytes = 4 * 1024 * 1024;
 
-/** Given to a connection at once. With whole pieces on ten connections the processor's cache holds nothing of any: a tenth more time. */
+/** The unit of writes to a connection. Whole pieces on ten connections thrash the CPU cache and take 10% longer. */
 const chunkBytes = 1024 * 1024;
 
 interface Cached {
@@ -12,10 +12,9 @@ interface Cached {
 }
 
 /**
- * Boot files in memory: a rack that powers on reads each piece from the disk once, over TFTP and HTTP together, and a byte
- * costs no copy. The piece behind the one that is asked for is read too, so that a disk that is faster than the
- * client is waited for once. A file whose content changed is read anew. Pieces that were not used for longest go first when there are
- * more than `capacityBytes`; files without a revision are passed through.
+ * Caches boot files in memory, so that a whole rack booting over TFTP and HTTP reads each piece from disk once, without
+ * copies. The next piece is read ahead, so a client slower than the disk waits only once. A changed file is read again.
+ * Above `capacityBytes`, the least recently used pieces are evicted. Files without a revision bypass the cache.
  */
 export class FileCache implements Pick<Files, 'open'> {
   readonly #files: Pick<Files, 'open'>;
@@ -39,7 +38,7 @@ export class FileCache implements Pick<Files, 'open'> {
       this.#cached.set(path, cached);
     }
     const { pieces } = cached;
-    /** The read of another transfer may have ended with that transfer: then we read ourselves. */
+    /** Another transfer's read can fail when that transfer ends, so retry once with this file handle. */
     const pieceAt = (index: number) => {
       const piece = this.#piece(file, pieces, index).catch(() => this.#piece(file, pieces, index));
       const isNextAbsent = (index + 1) * pieceBytes < sizeBytes && !pieces.has(index + 1);
@@ -90,7 +89,7 @@ export class FileCache implements Pick<Files, 'open'> {
     };
     pieces.set(index, piece);
     this.#used.set(piece, forget);
-    // A read that failed is tried again by the next who asks; who asked now hears of it.
+    // Forget a failed read so that the next reader retries. Current readers get the error.
     piece.catch(forget);
     if (this.#used.size > this.#capacityPieces) for (const oldest of [...this.#used.values()].slice(0, 1)) oldest();
     return piece;

@@ -25,18 +25,18 @@ function setUp() {
   return { clock, events, gate, dhcp };
 }
 
-describe('the flood gate', () => {
-  it('holds one machine back and hears the others', async () => {
+describe('the rate limiter', () => {
+  it('throttles one machine without affecting others', async () => {
     const { dhcp, events, clock } = setUp();
     expect([dhcp(1), dhcp(1), dhcp(1), dhcp(2)]).toEqual([true, true, false, true]);
     expect(events).toEqual([
-      { type: 'packet.dropped', from: '10.0.0.9', reason: 'a flood of DHCP messages from 01:01:01:01:01:01' },
+      { type: 'packet.dropped', from: '10.0.0.9', reason: 'DHCP rate limit exceeded by 01:01:01:01:01:01' },
     ]);
     await clock.advance(seconds(1));
     expect(dhcp(1)).toBe(true);
   });
 
-  it('hears machines that are named, by MAC address or UUID, whatever flood there is of others', () => {
+  it('admits machines known by MAC address or UUID during a flood from others', () => {
     const { clock } = setUp();
     const { mac, uuid } = httpClient;
     const withoutPort = {
@@ -56,7 +56,7 @@ describe('the flood gate', () => {
     ]);
   });
 
-  it('goes on hearing a machine of the rack file when somebody uses up what it may ask, and no other', () => {
+  it('still admits a known machine whose limit was used up by spoofed packets', () => {
     const { clock } = setUp();
     const { mac, uuid } = httpClient;
     const heard = (isNamed: IsNamed) => {
@@ -76,13 +76,13 @@ describe('the flood gate', () => {
     ]);
   });
 
-  it('holds the port back when every packet claims to be of another machine', () => {
+  it('applies the port limit when every packet has a different MAC address', () => {
     const { dhcp, events } = setUp();
     expect([1, 2, 3, 4, 5, 6].map(dhcp)).toEqual([true, true, true, true, true, false]);
-    expect(events).toMatchObject([{ reason: 'a flood of DHCP messages on this port' }]);
+    expect(events).toMatchObject([{ reason: 'DHCP rate limit exceeded on this port' }]);
   });
 
-  it('holds an address back that asks for too many files', () => {
+  it('throttles an address that requests too many files', () => {
     const { gate } = setUp();
     expect([gate.tftp(from), gate.tftp(from), gate.tftp(from), gate.tftp({ ...from, address: '10.0.0.10' })]).toEqual([
       true,
@@ -92,11 +92,11 @@ describe('the flood gate', () => {
     ]);
   });
 
-  it('hears datagrams that are too short to tell their machine', () => {
+  it('admits datagrams that are too short to contain a MAC address', () => {
     expect(setUp().gate.dhcp(Uint8Array.of(1), from)).toBe(true);
   });
 
-  it('lets a whole rack power on at once, as it is set', () => {
+  it('lets a whole rack power on at once with the default limits', () => {
     const gate = createFloodGate(defaultFloodLimits, new FakeClock(), () => undefined);
     const discovers = Array.from({ length: 4000 }, (_, machine) => {
       const datagram = new Uint8Array(300);
@@ -108,7 +108,7 @@ describe('the flood gate', () => {
 });
 
 describe('noteFew', () => {
-  it('learns and tells of a machine at the pace at which one machine asks, and of the others as ever', async () => {
+  it('rate-limits facts and events per machine', async () => {
     const clock = new FakeClock();
     const [events, facts]: [Event[], Fact[]] = [[], []];
     const { emit, observe } = noteFew(
@@ -130,7 +130,7 @@ describe('noteFew', () => {
 });
 
 describe('tellFewDrops', () => {
-  it('tells of some drops, counts the rest, and lets every other event through', async () => {
+  it('rate-limits drop events, counts the suppressed ones and passes other events', async () => {
     const clock = new FakeClock();
     const events: Event[] = [];
     const emit = tellFewDrops((event) => events.push(event), limits.dropsTold, clock);

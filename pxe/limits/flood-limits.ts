@@ -7,16 +7,16 @@ import { decodeDhcp } from '../dhcp/decode-dhcp.ts';
 import { type Rate, TokenBucket, TokenBuckets } from './token-buckets.ts';
 
 export interface FloodLimits {
-  /** DHCP datagrams of one hardware address: firmware that asks in two steps sends four in its first second. */
+  /** DHCP datagrams per MAC address. Two-step firmware sends four in its first second. */
   readonly dhcpOfOneMachine: Rate;
-  /** DHCP datagrams of all machines that nobody named together: a hall that is looked through for the first time sends as many. */
+  /** DHCP datagrams from all unknown machines together. Sized for the first discovery of a whole datacenter hall. */
   readonly dhcpOfStrangers: Rate;
-  /** DHCP datagrams of one port: a rack that powers on sends some thousands at once. */
+  /** DHCP datagrams per port. A rack that powers on sends thousands at once. */
   readonly dhcpOfPort: Rate;
-  /** Requests and strays that reach the TFTP port, of one address. */
+  /** Datagrams to the TFTP port, per source address. */
   readonly tftpOfOneAddress: Rate;
   readonly tftpOfPort: Rate;
-  /** Events that tell of dropped packets. */
+  /** Events about dropped packets. */
   readonly dropsTold: Rate;
 }
 
@@ -29,21 +29,24 @@ export const defaultFloodLimits: FloodLimits = {
   dropsTold: { burst: 32, perSecond: 2 },
 };
 
-/** Whether a machine is known by name: by its MAC address or, where that is not enough, its UUID. */
+/** Whether a machine is in the rack file, by MAC address or, failing that, by UUID. */
 export type IsNamed = (mac: MacAddress, uuid?: string) => boolean;
 
-/** Where chaddr stands in a DHCP message (RFC 2131 section 2). */
+/** Offset of chaddr in a DHCP message (RFC 2131 section 2). */
 const chaddrAt = 28;
 
-/** What may come in; each answer uses up a token. A drop is told once for each machine and flood, not for each packet. */
+/**
+ * Rate-limits incoming datagrams; each admitted one uses a token. All drops of one flood have the same reason, so it is
+ * shown once.
+ */
 export interface FloodGate {
   dhcp(datagram: Uint8Array, from: Endpoint): boolean;
   tftp(from: Endpoint): boolean;
 }
 
 /**
- * Machines that are named never wait for those that are not, nor for who uses their MAC address as long as the port keeps
- * up; without `isNamed` nobody is a stranger.
+ * Known machines are not throttled by unknown ones, nor by spoofing of their MAC address while the port limit holds.
+ * Without `isNamed`, no machine counts as unknown.
  */
 export function createFloodGate(
   limits: FloodLimits,
@@ -67,29 +70,29 @@ export function createFloodGate(
       const hasOwn = machines.take(numberOf(datagram), now);
       if (hasOwn && isNamed?.(mac)) return true;
       const isAdmitted = hasOwn && (isNamed === undefined || strangers.take(now));
-      // Anybody can ask under a name, and use up what is meant for its machine: then all who say that name share the port's.
+      // Spoofed packets can use up a known machine's tokens. Packets with its identity then share the port's limit.
       if (isAdmitted || isNamed?.(mac) || isNamed?.(mac, uuidIn(datagram))) {
-        return dhcpPort.take(now) || drop(from, 'a flood of DHCP messages on this port');
+        return dhcpPort.take(now) || drop(from, 'DHCP rate limit exceeded on this port');
       }
-      return drop(from, `a flood of DHCP messages from ${hasOwn ? 'machines that nobody named' : mac}`);
+      return drop(from, `DHCP rate limit exceeded by ${hasOwn ? 'unknown machines' : mac}`);
     },
     tftp: (from) => {
       const now = clock.monotonic();
-      if (!addresses.take(from.address, now)) return drop(from, `a flood of TFTP requests from ${from.address}`);
-      return tftpPort.take(now) || drop(from, 'a flood of TFTP requests on this port');
+      if (!addresses.take(from.address, now)) return drop(from, `TFTP rate limit exceeded by ${from.address}`);
+      return tftpPort.take(now) || drop(from, 'TFTP rate limit exceeded on this port');
     },
   };
 }
 
 const macIn = (datagram: Uint8Array) => macOfBytes(datagram.subarray(chaddrAt, chaddrAt + 6));
 
-/** What it costs to look for it is spent only in a flood. */
+/** Decodes the client's UUID. This is expensive, so it runs only for packets that would be dropped. */
 function uuidIn(datagram: Uint8Array): string | undefined {
   const decoded = decodeDhcp(datagram);
   return decoded.kind === 'malformed' ? undefined : uuidOf(decoded.packet);
 }
 
-/** The hardware address as a number, which costs less than its text. */
+/** The MAC address as a number, which is a cheaper key than a string. */
 function numberOf(datagram: Uint8Array): number {
   let number = 0;
   for (let at = chaddrAt; at < chaddrAt + 6; at += 1) number = number * 256 + (datagram[at] ?? 0);
@@ -97,8 +100,8 @@ function numberOf(datagram: Uint8Array): number {
 }
 
 /**
- * What is learned and told of machines that ask: no more of each than it has DHCP messages of its own. Who is answered beyond
- * that, because somebody else may be asking under its name, is news to nobody.
+ * Limits the facts and events per machine to its DHCP rate. Requests beyond that are still answered, because they may
+ * be caused by spoofing, but are not reported.
  */
 export function noteFew(
   { emit, observe }: { readonly emit: Emit; readonly observe: (fact: Fact) => void },
@@ -117,7 +120,7 @@ export function noteFew(
   };
 }
 
-/** `emit`, with no more events of dropped packets than `rate` allows; one that is told says how many were not before it. */
+/** Wraps `emit` to limit drop events to `rate`. Each emitted one counts those suppressed before it. */
 export function tellFewDrops(emit: Emit, rate: Rate, clock: Pick<Clock, 'monotonic'>): Emit {
   const bucket = new TokenBucket(rate, clock.monotonic());
   let untold = 0;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { RecentMap } from './recent-map.ts';
 
 describe('RecentMap', () => {
-  it('remembers the latest keys at least up to its capacity, never more than twice as many, and each with its last value', () => {
+  it('keeps the latest values of between capacity and twice capacity keys', () => {
     const use = fc.record({ key: fc.integer({ min: 0, max: 12 }), isSet: fc.boolean() });
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.array(use, { maxLength: 100 }), (capacity, uses) => {

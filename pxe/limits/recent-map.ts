@@ -1,6 +1,6 @@
 /**
- * The latest of many keys: between `capacity` and twice as many are remembered, in two generations. When the young one is
- * full, the old one is forgotten as a whole, so that a packet never costs a search for whom to forget.
+ * An approximate LRU map that keeps between `capacity` and twice as many keys, in two generations. When the young one
+ * is full, the old one is dropped entirely, so eviction needs no search.
  */
 export class RecentMap<Key, Value> {
   readonly #capacity: number;
@@ -11,7 +11,7 @@ export class RecentMap<Key, Value> {
     this.#capacity = capacity;
   }
 
-  /** Who is asked for counts as used. */
+  /** A lookup counts as a use. */
   get(key: Key): Value | undefined {
     const value = this.#young.get(key);
     if (value !== undefined) return value;
@@ -28,7 +28,7 @@ export class RecentMap<Key, Value> {
     this.#young.set(key, value);
   }
 
-  /** Each key's own value, the latest generation first. */
+  /** Yields each key's current value, young generation first. */
   *values(): Generator<Value> {
     yield* this.#young.values();
     for (const [key, value] of this.#old) if (!this.#young.has(key)) yield value;

@@ -4,9 +4,9 @@ import { dhcpMessage, dhcpOption } from '../dhcp/dhcp-option.ts';
 import { bootRequest, type DhcpPacket, macOf, messageTypeOf, noAddress } from '../dhcp/dhcp-packet.ts';
 
 /**
- * The address that a machine is about to use, or uses, as told by its own DHCPREQUEST: option 50 while it takes a lease,
- * ciaddr while it renews one (RFC 2131 section 4.3.2). Any machine tells it, whether its firmware or its running system
- * asks: so we learn where Talos answers without being the network's DHCP server.
+ * Extracts a machine's address from its DHCPREQUEST: option 50 when it takes a lease, ciaddr when it renews (RFC 2131
+ * section 4.3.2). Both firmware and the running OS send one, so Rackwright learns Talos's address without being the
+ * DHCP server.
  */
 export function seenAddress(packet: DhcpPacket): (Fact & { kind: 'address' }) | undefined {
   if (packet.op !== bootRequest || messageTypeOf(packet) !== dhcpMessage.request) return undefined;

@@ -4,7 +4,7 @@ import { millis } from '../../core/values/millis.ts';
 import { TokenBuckets } from './token-buckets.ts';
 
 describe('TokenBuckets', () => {
-  it('lets a burst through, then so many a second', () => {
+  it('allows a burst, then the sustained rate', () => {
     const buckets = new TokenBuckets({ burst: 3, perSecond: 2 });
     const at = (...times: number[]) => times.map((time) => buckets.take('a', millis(time)));
     expect(at(0, 0, 0, 0)).toEqual([true, true, true, false]);
@@ -12,12 +12,12 @@ describe('TokenBuckets', () => {
     expect(at(60_000, 60_000, 60_000, 60_000)).toEqual([true, true, true, false]);
   });
 
-  it('counts each key for itself', () => {
+  it('counts each key separately', () => {
     const buckets = new TokenBuckets({ burst: 1, perSecond: 1 });
     expect(['a', 'b', 'a'].map((key) => buckets.take(key, millis(0)))).toEqual([true, true, false]);
   });
 
-  it('never allows more than the burst and the rate, and never less to one who keeps to it', () => {
+  it('never exceeds the burst and rate, and never throttles a client within them', () => {
     const arrival = fc.record({ key: fc.constantFrom('a', 'b', 'c'), wait: fc.integer({ min: 0, max: 400 }) });
     fc.assert(
       fc.property(
@@ -46,7 +46,7 @@ describe('TokenBuckets', () => {
     );
   });
 
-  it('remembers only so many keys, the latest', () => {
+  it('keeps only the most recent keys', () => {
     const buckets = new TokenBuckets<string>({ burst: 1, perSecond: 0.001 }, 2);
     for (const key of ['a', 'b', 'c', 'd', 'e']) buckets.take(key, millis(0));
     expect(['e', 'd', 'c', 'a'].map((key) => buckets.take(key, millis(0)))).toEqual([false, false, false, true]);

@@ -1,13 +1,12 @@
 import type { Millis } from '../../core/values/millis.ts';
 import { RecentMap } from './recent-map.ts';
 
-/** So many at once, and so many a second in the long run. */
+/** A burst size and a sustained rate. */
 export interface Rate {
   readonly burst: number;
   readonly perSecond: number;
 }
 
-/** Filled by time, emptied by use. */
 export class TokenBucket {
   readonly #rate: Rate;
   #tokens: number;
@@ -19,7 +18,7 @@ export class TokenBucket {
     this.#filledAt = now;
   }
 
-  /** Whether one more is allowed at this time, which never goes backwards. */
+  /** Takes a token if one is available. `now` must be monotonic. */
   take(now: Millis): boolean {
     const { burst, perSecond } = this.#rate;
     this.#tokens = Math.min(burst, this.#tokens + ((now - this.#filledAt) / 1000) * perSecond);
@@ -31,8 +30,8 @@ export class TokenBucket {
 }
 
 /**
- * A token bucket for each key, of the latest `capacity` keys at least. Whoever is forgotten has a full bucket; against a
- * flood of ever new keys there is the bucket of the port.
+ * One token bucket per key, for at least the latest `capacity` keys. An evicted key gets a full bucket again; the
+ * per-port limit covers floods of new keys.
  */
 export class TokenBuckets<Key> {
   readonly #rate: Rate;

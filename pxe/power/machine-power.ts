@@ -1,31 +1,34 @@
-/** `changing`: it was told to, and is under way. */
+/** `changing`: a power transition is in progress. */
 export type PowerState = 'on' | 'off' | 'changing';
 
-/** What a machine writes on its serial console from now on, until the signal aborts; `press` types there. Rejects when its controller shows none. */
+/**
+ * Streams a machine's serial console until the signal aborts; `press` sends keys to it. Rejects if the BMC provides no
+ * console.
+ */
 export type FollowConsole = (
   onText: (text: string, press: (keys: string) => void) => void,
   signal: AbortSignal,
 ) => Promise<void>;
 
-/** The power of one machine, whoever switches it. Each call rejects with a fault of power-faults.ts, or one of its port. */
+/** Power control for one machine. Calls reject with a fault from power-faults.ts or from the underlying port. */
 export interface MachinePower {
-  /** Who switches it, for people: `Redfish at 10.0.1.11`. */
+  /** Names the power driver in messages: `Redfish at 10.0.1.11`. */
   readonly by: string;
-  /** It wakes and does nothing else: nobody tells what came of it. The other calls reject with `pxe/power-cannot`. */
+  /** The driver can only power on, without confirmation. Other calls reject with `pxe/power-cannot`. */
   readonly isBlind?: true;
   status(signal: AbortSignal): Promise<PowerState>;
   on(signal: AbortSignal): Promise<void>;
-  /** `gently`: its system is asked to shut down, and may take its time or not do it. `hard`: as if the plug was pulled. */
+  /** `gently` requests an OS shutdown, which may be slow or ignored. `hard` cuts the power. */
   off(how: 'gently' | 'hard', signal: AbortSignal): Promise<void>;
-  /** Its lamp blinks, for whoever stands before the rack, until it is told to stop. */
+  /** Turns the chassis identify LED on or off. */
   identify(isOn: boolean, signal: AbortSignal): Promise<void>;
-  /** The next boot, and only that, is from the network. */
+  /** Makes the next boot, and only that one, a network boot. */
   bootFromNetworkOnce(signal: AbortSignal): Promise<void>;
-  /** Absent where nobody could show it. */
+  /** Absent if the driver has no serial console. */
   readonly followConsole?: FollowConsole;
 }
 
-/** Who may switch it. */
+/** BMC credentials. */
 export interface PowerLogin {
   readonly user: string;
   readonly password: string;

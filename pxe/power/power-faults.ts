@@ -1,17 +1,17 @@
 import { defineFault } from '../../core/fault.ts';
 
-const unchanged = () => 'Nobody can say that its power has changed.';
+const unchanged = () => 'No change of the power state was confirmed.';
 
 export const powerRefused = defineFault<{ by: string; what: string; why: string }>('pxe/power-refused', {
   kind: 'environment',
-  title: ({ by, what, why }) => `${by} did not ${what}: ${why}`,
+  title: ({ by, what, why }) => `${by} failed to ${what}: ${why}`,
   state: unchanged,
-  remedy: () => 'A controller that starts anew refuses much for some minutes. If it stays, look at its own log.',
+  remedy: () => 'A restarting BMC can reject requests for several minutes. If the error persists, check its log.',
 });
 
 export const ipmitoolMissing = defineFault<{ by: string }>('pxe/ipmitool-missing', {
   kind: 'operator',
-  title: ({ by }) => `${by} is spoken to by ipmitool, which is not on this computer`,
+  title: ({ by }) => `${by} requires ipmitool, which is not installed on this host`,
   state: unchanged,
   remedy: () => 'Install it: apt-get install ipmitool',
 });
@@ -19,9 +19,10 @@ export const ipmitoolMissing = defineFault<{ by: string }>('pxe/ipmitool-missing
 export const loginRefused = defineFault<{ by: string }>('pxe/power-login-refused', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ by }) => `${by} refuses this user and password`,
+  title: ({ by }) => `${by} rejected the username or password`,
   state: unchanged,
-  remedy: () => 'Give the right ones (rackwright power login); too many wrong ones lock some controllers for a while.',
+  remedy: () =>
+    'Set the correct credentials with rackwright power login. Some BMCs lock the account after repeated failures.',
 });
 
 export const powerCannot = defineFault<{ by: string; what: string }>('pxe/power-cannot', {
@@ -29,7 +30,7 @@ export const powerCannot = defineFault<{ by: string; what: string }>('pxe/power-
   exitCode: 3,
   title: ({ by, what }) => `${by} cannot ${what}`,
   state: unchanged,
-  remedy: () => 'Do it by hand, or name what can do it in the rack file: bmc, or power.program.',
+  remedy: () => 'Do it manually, or configure bmc or power.program for the machine in the rack file.',
 });
 
 export const systemUnclear = defineFault<{ by: string; uuid: string | undefined; uuids: readonly string[] }>(
@@ -38,8 +39,8 @@ export const systemUnclear = defineFault<{ by: string; uuid: string | undefined;
     kind: 'operator',
     exitCode: 3,
     title: ({ by, uuid, uuids }) =>
-      `${by} has ${uuids.length === 0 ? 'no machine' : `the machines ${uuids.join(', ')}`}, and not ${uuid ?? 'one alone'}`,
-    state: () => 'Nothing was switched: it could have been another machine.',
-    remedy: () => 'Correct bmc.address or uuid of the machine in the rack file.',
+      `Cannot identify ${uuid === undefined ? 'the machine' : `system ${uuid}`}: ${by} manages ${uuids.length === 0 ? 'no systems' : uuids.join(', ')}`,
+    state: () => 'No power action was taken, because it could have affected another machine.',
+    remedy: () => 'Correct bmc.address or uuid for the machine in the rack file.',
   },
 );

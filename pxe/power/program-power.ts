@@ -5,10 +5,13 @@ import type { MachinePower, PowerState } from './machine-power.ts';
 import { powerCannot, powerRefused } from './power-faults.ts';
 
 const patience = seconds(60);
-/** The exit code with which a program says that it has no such switch, as `sysexits.h` has it for a service that is not there. */
+/** The exit code for an unsupported action: EX_UNAVAILABLE in `sysexits.h`. */
 const unavailable = 69;
 
-/** The operator's own program switches it: a PDU, a relay, an API of the datacenter. `PROGRAM WHAT MACHINE`. */
+/**
+ * Controls power through the operator's program, for a PDU, relay or datacenter API. Called as `PROGRAM ACTION
+ * MACHINE`.
+ */
 export function programPower(
   { program, machine }: { readonly program: string; readonly machine: string },
   runProgram: RunProgram,
@@ -29,16 +32,17 @@ export function programPower(
   return {
     by,
     async status(signal) {
-      const what = 'tell whether it is on';
-      // Before that it may have warned of something.
+      const what = 'report the power state';
+      // Use the last line; earlier ones may be warnings.
       const said = (await run('status', what, signal)).split('\n').at(-1) ?? '';
-      if (!isState(said)) throw powerRefused({ by, what, why: `it printed "${said.slice(0, 60)}", not on or off` });
+      if (!isState(said))
+        throw powerRefused({ by, what, why: `it printed "${said.slice(0, 60)}" instead of on or off` });
       return said;
     },
-    on: (signal) => order('on', 'switch it on', signal),
-    off: (_how, signal) => order('off', 'switch it off', signal),
-    identify: (isOn, signal) => order(isOn ? 'identify' : 'identify-off', 'let its lamp blink', signal),
-    bootFromNetworkOnce: (signal) => order('network-boot', 'set the next boot to the network', signal),
+    on: (signal) => order('on', 'power on the machine', signal),
+    off: (_how, signal) => order('off', 'power off the machine', signal),
+    identify: (isOn, signal) => order(isOn ? 'identify' : 'identify-off', 'set the identify LED', signal),
+    bootFromNetworkOnce: (signal) => order('network-boot', 'set a one-time network boot', signal),
   };
 }
 

@@ -5,7 +5,7 @@ import { powerCannot } from './power-faults.ts';
 
 export interface WakeOnLan {
   readonly mac: MacAddress;
-  /** Of this computer, on the network of the machines. */
+  /** This host's address on the provisioning network. */
   readonly from: string;
   readonly broadcast: string;
 }
@@ -16,7 +16,7 @@ const discardPort = 9;
 export const magicPacket = (mac: MacAddress): Uint8Array =>
   Buffer.from(`ffffffffffff${mac.replaceAll(':', '').repeat(16)}`, 'hex');
 
-/** A machine that is woken through its network card, and does not answer. */
+/** Powers a machine on with Wake-on-LAN, which gives no confirmation. */
 export function wakeOnLan({ mac, from, broadcast }: WakeOnLan, { openUdp }: Pick<Network, 'openUdp'>): MachinePower {
   const by = 'Wake-on-LAN';
   const cannot = (what: string) => async () => Promise.reject(powerCannot({ by, what }));
@@ -28,9 +28,9 @@ export function wakeOnLan({ mac, from, broadcast }: WakeOnLan, { openUdp }: Pick
       socket.send(magicPacket(mac), { address: broadcast, port: discardPort });
       await socket.close();
     },
-    status: cannot('tell whether it is on'),
-    off: cannot('switch it off'),
-    identify: cannot('let its lamp blink'),
-    bootFromNetworkOnce: cannot('choose what it boots from'),
+    status: cannot('report the power state'),
+    off: cannot('power off the machine'),
+    identify: cannot('set the identify LED'),
+    bootFromNetworkOnce: cannot('set the boot device'),
   };
 }

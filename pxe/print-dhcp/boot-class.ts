@@ -7,16 +7,16 @@ import { encodedOption, optionValue } from '../dhcp/option-table.ts';
 import { bootReply } from '../serving/boot-reply.ts';
 import { bytesOfText } from '../wire-text.ts';
 
-/** Machines that another DHCP server is to tell the same: who they are, and what they are told. */
+/** A class of clients that an external DHCP server must give the same boot options. */
 export interface BootClass {
   /** Letters, digits and dashes: `rackwright-1`. */
   readonly name: string;
-  /** For people: `x64 UEFI, x64 UEFI (EBC): talos-amd64.efi`. */
+  /** For comments in the output: `x64 UEFI, x64 UEFI (EBC): talos-amd64.efi`. */
   readonly title: string;
   readonly vendorClass: 'PXEClient' | 'HTTPClient';
-  /** Numbers of option 93. */
+  /** The architecture types in option 93. */
   readonly architectures: readonly number[];
-  /** Only those that ask with iPXE, or only those that do not. */
+  /** Whether the class matches only iPXE clients or only other clients. */
   readonly isIpxe: boolean;
   /** siaddr, and the header fields `sname` and `file`. */
   readonly nextServer: string;
@@ -26,12 +26,12 @@ export interface BootClass {
   readonly options: readonly (readonly [code: number, bytes: Uint8Array])[];
 }
 
-/** Numbers of the IANA registry, of which there are no more yet. */
+/** The highest architecture type in the IANA registry. */
 const highestArchitecture = 41;
 
 /**
- * What we would answer ourselves, for every kind of client that there can be: each is asked of the decision and the reply
- * of the boot service, and those with equal answers are one class.
+ * Computes Rackwright's own reply for every possible kind of client, and groups clients with equal replies into
+ * classes.
  */
 export function bootClasses(offers: BootOffers, serverAddress: string, through?: BootThrough): readonly BootClass[] {
   const classes = new Map<string, Omit<BootClass, 'name' | 'title'>>();
@@ -64,7 +64,7 @@ export function bootClasses(offers: BootOffers, serverAddress: string, through?:
   }));
 }
 
-/** Option 175 is not among them: it only matters where two servers answer. */
+/** Option 175 is omitted: it only matters when two servers respond. */
 const toldOptions = [dhcpOption.vendorClass, dhcpOption.vendorSpecific, dhcpOption.bootFileName];
 
 function replyFor(
@@ -78,7 +78,7 @@ function replyFor(
   return bootReply(request, 'dhcp', decision, serverAddress);
 }
 
-/** A DISCOVER with all that decides about its answer. */
+/** Builds a DISCOVER with all fields that affect the reply. */
 export function discoverOf(asker: {
   readonly architecture: number;
   readonly isIpxe: boolean;

@@ -1,3 +1,3 @@
-/** The DHCP servers that we can write options for. */
+/** The DHCP servers that a configuration can be generated for. */
 export const dhcpServerKinds = ['isc', 'kea', 'dnsmasq', 'windows', 'routeros'] as const;
 export type DhcpServerKind = (typeof dhcpServerKinds)[number];

@@ -13,7 +13,7 @@ const all = {
 };
 
 describe('bootClasses', () => {
-  it('puts clients with the same answer into one class', () => {
+  it('groups clients with the same reply into one class', () => {
     expect(bootClasses(amd64, serverAddress)).toEqual([
       {
         name: 'rackwright-1',
@@ -34,7 +34,7 @@ describe('bootClasses', () => {
     ]);
   });
 
-  it('has nobody twice', () => {
+  it('puts no client into two classes', () => {
     const who = bootClasses(all, serverAddress).flatMap(({ vendorClass, architectures, isIpxe }) =>
       architectures.map((type) => `${vendorClass} ${type} ${isIpxe}`),
     );
@@ -42,13 +42,13 @@ describe('bootClasses', () => {
     expect(who.length).toBeGreaterThan(6);
   });
 
-  it('has nobody when there is nothing to boot', () => {
+  it('has no classes when there is nothing to boot', () => {
     expect(bootClasses({ ukis: {}, httpOrigin: '' }, serverAddress)).toEqual([]);
   });
 });
 
 describe('printDhcp', () => {
-  it.each(dhcpServerKinds)('names every boot file and our address for %s', (kind) => {
+  it.each(dhcpServerKinds)('includes every boot file and the server address for %s', (kind) => {
     const printed = printDhcp(kind, all, serverAddress);
     const spelt = (text: string) => printed.includes(text) || printed.includes(Buffer.from(text).toString('hex'));
     for (const { fileName } of bootClasses(all, serverAddress))
@@ -56,7 +56,7 @@ describe('printDhcp', () => {
     expect(spelt(serverAddress)).toBe(true);
   });
 
-  it('writes what Windows Server is to be told as PowerShell', () => {
+  it('renders PowerShell for Windows Server', () => {
     expect(printDhcp('windows', amd64, serverAddress).split('\r\n')).toEqual([
       "$scope = '10.0.0.0'  # the scope of the provisioning network",
       '',
@@ -84,7 +84,7 @@ describe('printDhcp', () => {
     ]);
   });
 
-  it('writes what RouterOS is to be told as commands, with the octets of each option', () => {
+  it('renders RouterOS commands with each option in hex', () => {
     expect(printDhcp('routeros', amd64, serverAddress).split('\n').slice(0, 9)).toEqual([
       ':local server "dhcp1"; # the DHCP server of the provisioning network',
       '/ip dhcp-server network set [find] next-server=10.20.0.2',

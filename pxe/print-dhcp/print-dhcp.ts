@@ -15,7 +15,7 @@ const printers = {
   routeros: printRouteros,
 } satisfies Record<DhcpServerKind, (classes: readonly BootClass[]) => string>;
 
-/** The options that make another DHCP server hand out our boot files, in its own language. */
+/** Renders the configuration that makes an external DHCP server offer Rackwright's boot files. */
 export function printDhcp(
   kind: DhcpServerKind,
   offers: BootOffers,

@@ -2,7 +2,7 @@ import { dhcpOption } from '../dhcp/dhcp-option.ts';
 import type { BootClass } from './boot-class.ts';
 import { bootFileOf, hexOf } from './option-text.ts';
 
-/** For a file in /etc/dnsmasq.d. */
+/** Renders a file for /etc/dnsmasq.d. */
 export function printDnsmasq(classes: readonly BootClass[]): string {
   const lines = [
     'dhcp-vendorclass=set:rackwright-pxe,PXEClient',

@@ -5,7 +5,7 @@ import { architectureHex, bootFileOf, hexOf } from './option-text.ts';
 const ipxe =
   '(exists rackwright-ipxe or substring(option user-class, 0, 4) = "iPXE" or substring(option user-class, 1, 4) = "iPXE")';
 
-/** For dhcpd.conf of ISC dhcpd 4.4, outside of any subnet. */
+/** Renders the global section of dhcpd.conf for ISC dhcpd 4.4. */
 export function printIsc(classes: readonly BootClass[]): string {
   const lines = ['option rackwright-architecture code 93 = string;', 'option rackwright-ipxe code 175 = string;'];
   for (const one of classes) {

@@ -4,7 +4,7 @@ import { architectureHex, hexOf } from './option-text.ts';
 const ipxe =
   "(option[175].exists or substring(option[77].hex, 0, 4) == 'iPXE' or substring(option[77].hex, 1, 4) == 'iPXE')";
 
-/** The client classes of kea-dhcp4.conf. */
+/** Renders the client classes for kea-dhcp4.conf. */
 export function printKea(classes: readonly BootClass[]): string {
   const clientClasses = classes.map((one) => ({
     name: one.name,

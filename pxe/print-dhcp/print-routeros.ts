@@ -2,8 +2,8 @@ import type { BootClass } from './boot-class.ts';
 import { architectureHex, hexOf } from './option-text.ts';
 
 /**
- * Commands for RouterOS 7. Its matchers look at one option each, and the first that fits counts: so iPXE, which has the
- * architecture numbers of the others too, comes first, and iPXE of all processors is told the same.
+ * Renders commands for RouterOS 7. Each matcher tests one option and the first match wins. iPXE announces the same
+ * architecture types as firmware, so it comes first, with one reply for all architectures.
  */
 export function printRouteros(classes: readonly BootClass[]): string {
   const lines = [

@@ -2,7 +2,7 @@ import { dhcpOption } from '../dhcp/dhcp-option.ts';
 import type { BootClass } from './boot-class.ts';
 import { bootFileOf } from './option-text.ts';
 
-/** PowerShell for the DHCP server of Windows Server 2012 and later. */
+/** Renders PowerShell for the DHCP server of Windows Server 2012 and later. */
 export function printWindows(classes: readonly BootClass[]): string {
   const lines = [
     "$scope = '10.0.0.0'  # the scope of the provisioning network",
@@ -29,7 +29,7 @@ export function printWindows(classes: readonly BootClass[]): string {
   return `${lines.join('\r\n')}\r\n`;
 }
 
-/** As clients begin option 60: `PXEClient:Arch:00007`. */
+/** The option 60 prefixes of a class's clients: `PXEClient:Arch:00007`. */
 const vendorClassesOf = ({ vendorClass, architectures }: BootClass): string[] =>
   architectures.map((type) => `${vendorClass}:Arch:${String(type).padStart(5, '0')}`);
 

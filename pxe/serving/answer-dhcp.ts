@@ -21,43 +21,43 @@ export interface DhcpAnswerOptions {
   readonly observe: (fact: Fact) => void;
   readonly decide: (client: BootClient) => BootDecision;
   /**
-   * Whether an answer may go to this address; without it, to any. A request names the relay, or the address, that it is
-   * answered at, and anybody can write one.
+   * Whether a reply may be sent to this address; by default, to any. A request specifies where its reply goes, and that
+   * can be forged.
    */
   readonly isNear?: (address: string) => boolean;
 }
 
 export interface FullAnswerOptions extends DhcpAnswerOptions {
   readonly server: DhcpServer;
-  /** Another server gives addresses, and its answers keep firmware from ours: boot clients get theirs from us. */
+  /** Lease addresses only to boot clients. For networks whose DHCP server makes firmware ignore ProxyDHCP offers. */
   readonly onlyFirmware?: boolean;
 }
 
-/** A datagram and where it goes. */
+/** A datagram and its destination. */
 export interface Reply {
   readonly bytes: Uint8Array;
   readonly to: Endpoint;
   readonly isRefusal?: boolean;
 }
 
-/** RFC 1542 section 4.1.1: what went through more relays goes round. */
+/** A message with more hops than this is in a relay loop (RFC 1542 section 4.1.1). */
 const mostHops = 16;
 
-/** What came in by one datagram. */
+/** A decoded request and what follows from it. */
 interface Question {
   readonly packet: DhcpPacket;
   readonly from: Endpoint;
   readonly service: DhcpService;
-  /** The address that it says it uses. */
+  /** The address that the client claims to use. */
   readonly address: Fact | undefined;
-  /** Of a client that asks for a boot file; else there is none. */
+  /** Set only for a boot client. */
   readonly client: BootClient | undefined;
   readonly decision: BootDecision | undefined;
 }
 
 /**
- * One DHCP datagram all the way, beside the network's own DHCP server: bytes, packet, facts, decision, reply, bytes.
- * `undefined` is silence, which is what a client gets that asks for an address only.
+ * Handles one datagram in ProxyDHCP mode: decodes it, records facts, decides and encodes the reply. Returns `undefined`
+ * if no reply is sent, as for a client that only requests an address.
  */
 export function answerDhcp(
   datagram: Uint8Array,
@@ -72,8 +72,8 @@ export function answerDhcp(
 }
 
 /**
- * The same where we are the network's DHCP server: whoever asks gets an address, and a boot client the file with it. A
- * boot client that is not to boot now gets nothing at first, as beside another server; a lease that it has, it keeps.
+ * Handles one datagram as the network's DHCP server. Every client gets an address, and a boot client also gets its
+ * file. A boot client that must not boot now gets no offer, as in proxy mode, but keeps any existing lease.
  */
 export async function answerFullDhcp(
   datagram: Uint8Array,
@@ -84,15 +84,18 @@ export async function answerFullDhcp(
   const question = ask(datagram, from, service, options);
   if (question === undefined) return undefined;
   const answer = await fullAnswer(question, options);
-  // An address that we refuse is not where this machine is, whoever asked for it in its name.
+  // Do not record an address that was refused with a NAK; the request may be spoofed.
   if (question.address !== undefined && answer?.isRefusal !== true) options.observe(question.address);
   return tell(question, answer, options);
 }
 
-/** Beside another server: boot clients that ask anybody, and whoever chose us. All else may concern an address of its own. */
+/**
+ * Next to another server, handle only boot clients' DISCOVERs and messages that name this server. Anything else may
+ * concern the other server's leases.
+ */
 function isForUs({ packet, client }: Question, serverAddress: string): boolean {
   const chosen = optionValue(packet.options, 'serverIdentifier');
-  // EDK2 declines and releases without saying that it is a boot client.
+  // EDK2 sends DECLINE and RELEASE without identifying itself as a boot client.
   if (chosen !== undefined) return chosen === serverAddress;
   return client !== undefined && messageTypeOf(packet) === dhcpMessage.discover;
 }
@@ -101,8 +104,9 @@ async function fullAnswer(question: Question, options: FullAnswerOptions): Promi
   if (question.service === 'proxyDhcp') return proxyAnswer(question, options);
   const { from, service, packet, client, decision } = question;
   if (options.onlyFirmware && !isForUs(question, options.serverAddress)) return undefined;
-  // iPXE takes the first address that it is offered, and a file from anybody: the other server's is always sooner. Behind
-  // a relay we have no addresses to give, and the other server need not be the one that sends option 60 here.
+  // Use a proxy reply for iPXE, which accepts the first address offered (always the other server's) and a file from any
+  // server. Also use one behind a relay, where there is no pool and the other server may not be the one that sends
+  // option 60.
   const isRelayed = packet.giaddr !== noAddress;
   if (options.onlyFirmware && (client?.firmware === 'ipxe' || isRelayed)) return proxyAnswer(question, options);
   const boot = decision === undefined ? undefined : bootFields(service, decision, options.serverAddress);
@@ -128,7 +132,7 @@ function ask(
   const { packet } = decoded;
   if (packet.op !== bootRequest) return undefined;
   if (packet.hops > mostHops) {
-    drop('relays pass a DHCP message on in a circle');
+    drop('DHCP relay loop: hop limit exceeded');
     return undefined;
   }
   const identified = identifyClient(packet, service);
@@ -143,7 +147,7 @@ function proxyAnswer({ packet, from, service, decision }: Question, options: Dhc
   return { bytes: encodeReply(packet, reply), to: replyDestination(packet, from, service) };
 }
 
-/** The reply, where it may go; and a word about a boot client that asked, and whether it was answered. */
+/** Returns the reply if its destination is allowed, and emits an event about the boot client's request. */
 function tell(
   { packet, from, service, client, decision }: Question,
   answer: Reply | undefined,
@@ -153,7 +157,7 @@ function tell(
   const isForClient = to === everybody && packet.giaddr === noAddress;
   const reply = isForClient || isNear?.(to) !== false ? answer : undefined;
   if (reply !== answer) {
-    const reason = `an answer was wanted at ${to}, which is in no network of the rack file and not in boot.relays`;
+    const reason = `reply destination ${to} is not in a subnet of the rack file or in boot.relays`;
     emit({ type: 'packet.dropped', from: from.address, reason });
   }
   if (client === undefined || isDoctor(client)) return reply;
@@ -166,7 +170,7 @@ function tell(
     firmware,
     architecture: architectureNames(architectures),
     ...(networkCard === undefined ? {} : { networkCard }),
-    // What sends a machine to its disk is nothing to boot.
+    // An offer that directs a machine to its disk does not count as a boot offer.
     isAnswered: reply !== undefined && decision?.kind !== 'local-disk',
   });
   return reply;
@@ -177,7 +181,7 @@ const messageNames: Readonly<Record<number, 'discover' | 'request'>> = {
   [dhcpMessage.request]: 'request',
 };
 
-/** iPXE's sub-option 176: do not wait for a proxyDHCP offer, there is none beside this one. */
+/** Sets iPXE's sub-option 176 (no-pxedhcp), so that it does not wait for a separate ProxyDHCP offer. */
 function withoutProxyWait(boot: BootFields, client: BootClient | undefined): BootFields {
   if (client?.firmware !== 'ipxe') return boot;
   const said = optionValue(new Map(boot.options), 'ipxe') ?? [];

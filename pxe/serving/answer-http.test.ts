@@ -7,7 +7,7 @@ import { answerHttp } from './answer-http.ts';
 const content = Uint8Array.from({ length: 1000 }, (_, at) => at);
 
 describe('answerHttp', () => {
-  it('tells size and type to HEAD, and gives the bytes to GET', async () => {
+  it('returns size and type for HEAD and the content for GET', async () => {
     const { ask, files } = server();
     const headers = {
       'Content-Type': 'application/efi',
@@ -26,7 +26,7 @@ describe('answerHttp', () => {
   it.each([
     [1000, true],
     [10, false],
-  ])('says that the file was served when %i bytes left: complete %s', async (bytes, complete) => {
+  ])('reports a transfer of %i bytes as complete: %s', async (bytes, complete) => {
     const { ask, files, events } = server();
     (await ask('GET', '/talos-amd64.efi')).onFinished?.(bytes);
     const about = { address: '10.0.0.9', file: 'talos-amd64.efi', protocol: 'http' };
@@ -48,7 +48,7 @@ describe('answerHttp', () => {
     ['bytes=900-', 900, 1000],
     ['bytes=-1', 999, 1000],
     ['bytes=990-5000', 990, 1000],
-  ])('gives the range %s, and says which it is', async (range, start, end) => {
+  ])('serves the range %s with Content-Range', async (range, start, end) => {
     const { ask, events } = server();
     const response = await ask('GET', '/talos-amd64.efi', { range });
     expect(response).toMatchObject({
@@ -60,7 +60,7 @@ describe('answerHttp', () => {
     expect(events).toMatchObject([{ type: 'file.started' }, { complete: true }]);
   });
 
-  it('says how long the file is to one who asks for bytes behind its end', async () => {
+  it('returns the file size for an unsatisfiable range', async () => {
     const { ask, files } = server();
     expect(await ask('GET', '/talos-amd64.efi', { range: 'bytes=1000-' })).toEqual({
       status: 416,
@@ -78,37 +78,37 @@ describe('answerHttp', () => {
     [{ 'if-range': '"another"', range: 'bytes=10-' }, 200],
     [{ range: 'bytes=1-2,4-5' }, 200],
     [{ range: 'lines=1-2' }, 200],
-  ])('answers %j with %i: a download goes on only in the file that it began with', async (headers, status) => {
+  ])('answers %j with %i, so that a download resumes only in the same file', async (headers, status) => {
     expect((await server().ask('GET', '/talos-amd64.efi', headers)).status).toBe(status);
   });
 
-  it('tells scripts from programs', async () => {
+  it('uses different content types for scripts and executables', async () => {
     const { ask } = server();
     expect((await ask('HEAD', '/talos-amd64.ipxe')).headers['Content-Type']).toBe('text/plain; charset=utf-8');
     expect((await ask('HEAD', '/talos-amd64.linux')).headers['Content-Type']).toBe('application/octet-stream');
   });
 
   it.each(['/', '', 'talos-amd64.efi', '//talos-amd64.efi', '/talos-amd64.efi?x', '/srv/uki', '/../talos-amd64.efi'])(
-    'knows nothing of %j',
+    'returns 404 for %j',
     async (path) => {
       expect(await server().ask('GET', path)).toEqual({ status: 404, headers: { 'Content-Length': '0' } });
     },
   );
 
-  it('takes nothing', async () => {
+  it('rejects uploads', async () => {
     expect(await server().ask('PUT', '/talos-amd64.efi')).toMatchObject({
       status: 405,
       headers: { Allow: 'GET, HEAD' },
     });
   });
 
-  it('answers 404 when the operator’s file is gone', async () => {
+  it('returns 404 when the file has been removed', async () => {
     const { ask, files } = server();
     files.contents.clear();
     expect((await ask('GET', '/talos-amd64.efi')).status).toBe(404);
   });
 
-  it('answers 500 and tells why when the file cannot be read', async () => {
+  it('returns 500 and reports the reason when the file cannot be read', async () => {
     const { ask, files, events } = server();
     files.open = () => Promise.reject(new Error('Input/output error'));
     expect((await ask('GET', '/talos-amd64.efi')).status).toBe(500);

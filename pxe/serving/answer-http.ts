@@ -7,14 +7,14 @@ export interface HttpAnswerOptions {
   readonly files: Pick<Files, 'open'>;
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly emit: Emit;
-  /** The path of the file that may be sent under this name now; `undefined` for all others. */
+  /** Returns the path to serve for this name, or `undefined` if it may not be served now. */
   readonly pathOf: (name: string) => string | undefined;
 }
 
 /**
- * HEAD and GET of boot files, as UEFI HTTP boot asks for them (UEFI 2.10 section 24.7), whole or one range. EDK2 takes no
- * redirect, is four times slower without a Content-Length, believes the content type before the name, and goes on with a
- * broken download by Range and If-Match.
+ * Serves HEAD and GET for boot files, whole or as one range, as UEFI HTTP boot requests them (UEFI 2.10 section 24.7).
+ * EDK2 does not follow redirects, is four times slower without Content-Length, trusts the content type over the file
+ * name, and resumes downloads with Range and If-Match.
  */
 export async function answerHttp(request: HttpRequest, options: HttpAnswerOptions): Promise<HttpResponse> {
   const name = request.path.slice(1);
@@ -25,7 +25,7 @@ export async function answerHttp(request: HttpRequest, options: HttpAnswerOption
   try {
     file = await options.files.open(path);
   } catch (thrown) {
-    const reason = `${request.path} cannot be sent: ${faultFrom(thrown).message}`;
+    const reason = `cannot send ${request.path}: ${faultFrom(thrown).message}`;
     options.emit({ type: 'packet.dropped', from: request.remoteAddress, reason });
     return withoutBody(500);
   }
@@ -55,7 +55,7 @@ export async function answerHttp(request: HttpRequest, options: HttpAnswerOption
   };
 }
 
-/** Status, headers, and the bytes to be sent, after the conditions of RFC 9110 sections 13 and 14. */
+/** Evaluates conditional and range headers (RFC 9110 sections 13 and 14) into a status, headers and byte range. */
 function describe(
   { headers: asked }: HttpRequest,
   { sizeBytes, revision }: ReadableFile,
@@ -85,7 +85,7 @@ function describe(
   return { head: { status: range === undefined ? 200 : 206, headers }, start, end };
 }
 
-/** OVMF starts what ends in `.efi` or is `application/efi`; iPXE knows its scripts by themselves. */
+/** OVMF runs files that end in `.efi` or have type `application/efi`. iPXE recognizes scripts by their content. */
 function contentTypeOf(name: string): string {
   if (name.endsWith('.ipxe')) return 'text/plain; charset=utf-8';
   return name.endsWith('.efi') ? 'application/efi' : 'application/octet-stream';

@@ -13,7 +13,7 @@ const discover = packetOf(ovmfPxeDiscover);
 const request = packetOf(ovmfPxeRequest);
 
 describe('bootReply', () => {
-  it('offers PXE firmware the file so that it asks nobody else', () => {
+  it('offers PXE firmware the file with discovery disabled', () => {
     const reply = replyTo(discover, overTftp);
     expect(readable(reply)).toEqual([
       [53, '02'],
@@ -34,33 +34,33 @@ describe('bootReply', () => {
     });
   });
 
-  it('offers HTTP firmware a URL, and no PXE options', () => {
+  it('offers HTTP firmware a URL without PXE options', () => {
     const reply = replyTo(packetOf(ovmfHttpDiscover), overHttp);
     expect(readable(reply).map(([code]) => code)).toEqual([53, 54, 97, 60, 67]);
     expect(reply?.options.get(60)).toEqual(ascii('HTTPClient'));
     expect(reply?.options.get(67)).toEqual(ascii('http://10.98.0.1:8080/talos-amd64.efi\0'));
   });
 
-  it('acknowledges the second question of two-step firmware on port 4011, without discovery control', () => {
+  it('acknowledges two-step firmware’s REQUEST on port 4011, without discovery control', () => {
     const reply = bootReply(request, 'proxyDhcp', overTftp, '10.98.0.1');
     expect(reply?.options.get(53)).toEqual(Uint8Array.of(5));
     expect(reply?.options.has(43)).toBe(false);
     expect(reply?.file).toBe('talos-amd64.efi');
   });
 
-  it('leaves a REQUEST on port 67 to the DHCP server that it is for', () => {
+  it('ignores a REQUEST on port 67', () => {
     expect(replyTo(request, overTftp)).toBeUndefined();
   });
 
   it.each<BootDecision>([
     { kind: 'local-disk', machine: 'node-1' },
     { kind: 'hold', reason: 'not in the rack file' },
-  ])('is silent when the decision is $kind', (decision) => {
+  ])('sends no reply when the decision is $kind', (decision) => {
     expect(replyTo(discover, decision)).toBeUndefined();
     expect(bootReply(request, 'proxyDhcp', decision, '10.98.0.1')).toBeUndefined();
   });
 
-  it('gives a relay its information back, last', () => {
+  it('echoes the relay agent information as the last option', () => {
     const relayed = {
       ...withOptions(discover, { 82: Uint8Array.of(1, 2, 9, 9), 61: Uint8Array.of(1) }),
       giaddr: '10.5.0.1',
@@ -70,7 +70,7 @@ describe('bootReply', () => {
     expect(reply).toMatchObject({ giaddr: '10.5.0.1', hops: 0 });
   });
 
-  it('fits every boot file of the table into the header too', () => {
+  it('fits every boot file name into the header field', () => {
     for (const { name } of bootFiles) expect(`http://255.255.255.255:65535/${name}`.length).toBeLessThanOrEqual(127);
   });
 });

@@ -5,14 +5,14 @@ import { type DhcpPacket, messageTypeOf } from '../dhcp/dhcp-packet.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
 import { type BootFields, frameReply } from './frame-reply.ts';
 
-/** PXE 2.1 discovery control, sub-option 6 of option 43. Bit 3: take the boot file of this very packet, ask nobody else. */
+/** PXE 2.1 discovery control, sub-option 6 of option 43. Bit 3: use this packet's boot file and skip discovery. */
 const discoveryControl = 6;
 const takeThisBootFile = Uint8Array.of(8);
 const skipDiscovery = encodedOption('vendorSpecific', [[discoveryControl, takeThisBootFile]]);
 
 /**
- * iPXE's option 175, sub-option 1: a signed number, 0 when absent. With a higher one iPXE takes our boot file before the
- * one that the DHCP server of its address still names in option 67.
+ * iPXE's priority (option 175, sub-option 1), a signed number that defaults to 0. A higher one makes iPXE prefer this
+ * boot file to a stale option 67 from the DHCP server.
  */
 const ipxePriority = 1;
 const aboveOthers = Uint8Array.of(1);
@@ -24,9 +24,9 @@ const vendorClasses = {
 };
 
 /**
- * The reply that gives a client its boot file beside the network's own DHCP server, or `undefined` where silence is the
- * answer: OFFER to a DISCOVER on port 67, ACK to a REQUEST on port 4011 (PXE 2.1; RFC 2131 for the form). It gives no
- * address: firmware joins it with the OFFER that does. EDK2 drops a reply without options 53 and 54.
+ * Builds the ProxyDHCP reply: an OFFER for a DISCOVER on port 67, or an ACK for a REQUEST on port 4011 (PXE 2.1; format
+ * of RFC 2131). `undefined` if none is sent. It has no address; firmware combines it with the DHCP server's OFFER. EDK2
+ * drops replies without options 53 and 54.
  */
 export function bootReply(
   request: DhcpPacket,
@@ -41,8 +41,8 @@ export function bootReply(
 }
 
 /**
- * What a decision says on the wire; `undefined` for one that gives no file. PXE ROMs look for the boot file in the
- * header, EDK2 in option 67, U-Boot reads the header only: so it stands in both.
+ * Converts a decision to DHCP fields; `undefined` if it offers no file. The name goes into both the header, for PXE
+ * ROMs and U-Boot, and option 67, for EDK2.
  */
 export function bootFields(
   service: DhcpService,

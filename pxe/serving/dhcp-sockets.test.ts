@@ -3,7 +3,7 @@ import type { Network, UdpOptions } from '../../core/ports.ts';
 import { FakeNetwork } from '../fake-world.fixture.ts';
 import { dhcpSockets } from './dhcp-sockets.ts';
 
-/** A network whose sockets hear one interface, as asked or because a service manager made them so. */
+/** A network whose sockets are bound to one interface, on request or by socket activation. */
 function networkWhere(isOfInterface: (options: UdpOptions) => boolean) {
   const fake = new FakeNetwork();
   const network: Pick<Network, 'openUdp'> = {
@@ -23,7 +23,7 @@ const options = (address: string, onMessage: UdpOptions['onMessage'] = () => und
 });
 
 describe('dhcpSockets', () => {
-  it('opens one for our address and one for broadcasts', async () => {
+  it('opens a unicast socket and a broadcast socket', async () => {
     const { fake, network } = networkWhere(({ onlyInterface }) => onlyInterface === true);
     const sockets = socketsOf(network, ['eth1', 'eth2']);
     await sockets.openUdp(options('10.0.0.2'));
@@ -31,7 +31,7 @@ describe('dhcpSockets', () => {
     expect(fake.openSockets.map(({ address }) => address)).toEqual(['10.0.0.2', '255.255.255.255']);
   });
 
-  it('needs no second one where the first hears the whole interface', async () => {
+  it('opens only one socket if it covers the whole interface', async () => {
     const { fake, network } = networkWhere(() => true);
     const sockets = socketsOf(network, ['eth1']);
     await sockets.openUdp(options('10.0.0.2'));
@@ -41,7 +41,7 @@ describe('dhcpSockets', () => {
     expect(fake.openSockets).toHaveLength(1);
   });
 
-  it('refuses several interfaces whose broadcasts look alike, and leaves nothing open for them', async () => {
+  it('rejects several interfaces with indistinguishable broadcasts and leaves no socket open', async () => {
     const { fake, network } = networkWhere(() => false);
     await expect(socketsOf(network, ['eth1', 'eth2']).openUdp(options('255.255.255.255'))).rejects.toMatchObject({
       code: 'pxe/interfaces-indistinct',
@@ -52,7 +52,7 @@ describe('dhcpSockets', () => {
     expect(fake.openSockets).toHaveLength(1);
   });
 
-  it('passes on only what is admitted', async () => {
+  it('delivers only admitted datagrams', async () => {
     const { fake, network } = networkWhere(() => false);
     const heard: Uint8Array[] = [];
     let isOpen = false;

@@ -5,18 +5,18 @@ import { everybody } from './reply-destination.ts';
 export interface DhcpSocketOptions {
   readonly network: Pick<Network, 'openUdp'>;
   readonly interfaceName: string;
-  /** Names of all interfaces that are served: with several, a broadcast has to tell where it came from. */
+  /** All served interfaces. With several, each broadcast must be attributable to one. */
   readonly served: readonly string[];
   readonly admits: (datagram: Uint8Array, from: Endpoint) => boolean;
 }
 
 /**
- * The DHCP sockets of one interface. One that a service manager bound to the interface hears broadcasts and all else;
- * without it there is one for our address and one for broadcasts, and the latter hears only this interface where the system
- * lets it. Fault `pxe/interfaces-indistinct`.
+ * Opens the DHCP sockets of one interface. A socket that the service manager bound to the interface receives all
+ * traffic. Otherwise there is a unicast socket and a broadcast socket, the latter bound to the interface where the
+ * system allows it. Fault `pxe/interfaces-indistinct`.
  */
 export function dhcpSockets({ network, interfaceName, served, admits }: DhcpSocketOptions): Pick<Network, 'openUdp'> {
-  /** Ports whose socket hears the whole interface. */
+  /** Sockets that cover the whole interface, by port. */
   const covered = new Map<number, UdpSocket>();
   return {
     openUdp: async (options) => {

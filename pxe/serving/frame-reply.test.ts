@@ -14,7 +14,7 @@ const decision = decideBoot(
   { ukis: { amd64: '/srv/amd64' }, httpOrigin: 'http://10.98.0.1:8080' },
 );
 
-/** The bytes of our offer to a client with a long identifier and a chatty relay. */
+/** Encodes an offer for a client with a long identifier, behind a relay with a long option 82. */
 function offerTo(clientIdentifierBytes: number, relayBytes = 0) {
   const request = withOptions(discover, {
     57: undefined,
@@ -27,26 +27,26 @@ function offerTo(clientIdentifierBytes: number, relayBytes = 0) {
 }
 
 describe('encodeReply', () => {
-  it('leaves a reply alone that the client can take', () => {
+  it('leaves a reply unchanged if it fits', () => {
     const { reply, bytes } = offerTo(100);
     expect(packetOf(bytes)).toEqual(reply);
   });
 
-  it('moves options into sname, then into file, and says all that it said before', () => {
+  it('overflows options into sname, then file, without losing any', () => {
     const { reply, bytes } = offerTo(253);
     expect(bytes.length).toBeLessThanOrEqual(548);
     expect(new Map([...packetOf(bytes).options].sort())).toEqual(new Map([...reply.options].sort()));
     expect(packetOf(bytes).siaddr).toBe('10.98.0.1');
   });
 
-  it('gives up the echoes before it is too long', () => {
+  it('drops echoed options rather than exceed the maximum', () => {
     const { bytes } = offerTo(600);
     expect(bytes.length).toBeLessThanOrEqual(548);
     expect(packetOf(bytes).options.has(61)).toBe(false);
     expect(packetOf(bytes).options.has(67)).toBe(true);
   });
 
-  it('always fits, has the boot file, and ends with what the relay sent', () => {
+  it('always fits, includes the boot file and ends with the relay’s option', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 800 }), fc.integer({ min: 0, max: 255 }), (client, relay) => {
         const { bytes } = offerTo(client, relay);

@@ -4,17 +4,17 @@ import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
 import { OptionList } from '../dhcp/option-list.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
 
-/** The client is asked to listen for broadcasts: before it has an address it hears nothing else (RFC 2131 section 2). */
+/** A client without an address can only receive broadcasts (RFC 2131 section 2). */
 const broadcastFlag = 0x8000;
 
 type EncodedOptions = readonly (readonly [code: number, bytes: Uint8Array])[];
 
-/** What tells a client where its boot file is. */
+/** The fields that tell a client where its boot file is. */
 export interface BootFields {
   readonly siaddr: string;
   readonly sname: string;
   readonly file: string;
-  /** Those that name the boot file; they stand last, for EDK2 writes a zero behind option 67. */
+  /** The boot file options. They come last, because EDK2 writes a zero after option 67. */
   readonly options: EncodedOptions;
 }
 
@@ -29,8 +29,8 @@ export interface ReplyParts {
 }
 
 /**
- * A reply in the form that all clients take: options 53 and 54 first, what the client identified itself by echoed
- * (option 61 by RFC 6842, 97 by PXE 2.1, 118 by RFC 3011), the relay's option 82 last (RFC 3046 section 2.2).
+ * Builds a reply that all clients accept: options 53 and 54 first, the client's identifiers echoed (option 61 per RFC
+ * 6842, 97 per PXE 2.1, 118 per RFC 3011), and the relay's option 82 last (RFC 3046 section 2.2).
  */
 export function frameReply(request: DhcpPacket, parts: ReplyParts): DhcpPacket {
   const { boot } = parts;
@@ -67,8 +67,8 @@ export function frameReply(request: DhcpPacket, parts: ReplyParts): DhcpPacket {
 }
 
 /**
- * The bytes of a reply, no longer than the client takes. When it is too long, options move into `sname` (which only
- * repeats siaddr), then into `file` as well (which only repeats option 67), and at last the echoes are given up.
+ * Encodes a reply within the client's maximum size. If it is too long, options overflow into `sname` (which duplicates
+ * siaddr), then also into `file` (which duplicates option 67), and finally the echoed identifiers are dropped.
  */
 export function encodeReply(request: DhcpPacket, reply: DhcpPacket): Uint8Array {
   const maximum = maximumSizeBytes(request);
@@ -92,8 +92,8 @@ function encodeTightly(reply: DhcpPacket, maximum: number): Uint8Array | undefin
 }
 
 /**
- * The longest message that the client takes: option 57 counts the IP and UDP headers, 576 when absent (RFC 2132 section
- * 9.10). EDK2 writes option 57 byte-swapped (65280 for 255) and drops what does not fit one Ethernet frame.
+ * The client's maximum message size. Option 57 includes the IP and UDP headers and defaults to 576 (RFC 2132 section
+ * 9.10). EDK2 sends it byte-swapped (65280 for 255) and drops messages larger than one Ethernet frame.
  */
 export function maximumSizeBytes(request: DhcpPacket): number {
   const [high = 0, low = 0] = request.options.get(dhcpOption.maximumMessageSize) ?? [];

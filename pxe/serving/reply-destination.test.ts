@@ -7,7 +7,7 @@ const discover = packetOf(ovmfPxeDiscover);
 const from = { address: '10.0.0.9', port: 4011 };
 
 describe('replyDestination', () => {
-  it('is everybody for a client that has no address yet', () => {
+  it('is the broadcast address for a client without an address', () => {
     expect(replyDestination(discover, from, 'dhcp')).toEqual({ address: '255.255.255.255', port: 68 });
   });
 
@@ -18,16 +18,16 @@ describe('replyDestination', () => {
     });
   });
 
-  it('is where the client sent from on port 4011', () => {
+  it('is the source address and port on port 4011', () => {
     expect(replyDestination({ ...discover, ciaddr: '10.0.0.9' }, from, 'proxyDhcp')).toEqual(from);
   });
 
-  it('is port 67 of a relay, whatever port the relay sent from', () => {
+  it('is port 67 of a relay, regardless of its source port', () => {
     const relayed = { ...withOptions(discover, { 82: Uint8Array.of(1, 1, 19) }), giaddr: '10.5.0.1' };
     expect(replyDestination(relayed, from, 'dhcp')).toEqual({ address: '10.5.0.1', port: 67 });
   });
 
-  it('is the relay’s own port when it asks for that', () => {
+  it('is the relay’s source port if it requests that', () => {
     const relayed = { ...withOptions(discover, { 82: Uint8Array.of(1, 2, 7, 7, 19, 0) }), giaddr: '10.5.0.1' };
     expect(replyDestination(relayed, from, 'dhcp')).toEqual({ address: '10.5.0.1', port: 4011 });
   });

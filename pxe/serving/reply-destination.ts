@@ -9,10 +9,10 @@ const clientPort = 68;
 export const everybody = '255.255.255.255';
 
 /**
- * Where the reply to a request goes (RFC 2131 section 4.1). A relay gets it at its own port when it asks for that
- * (RFC 8357), else at 67. A client of port 4011 has an address and is answered where it sent from: EDK2 sends from 4011,
- * iPXE from 68. A client without an address cannot answer ARP yet, so it gets a broadcast; so does one whose address is
- * refused, for it may not be reachable by it.
+ * Determines where a reply goes (RFC 2131 section 4.1). A relay gets it on port 67, or on its source port if it
+ * requests that (RFC 8357). A client on port 4011 has an address and gets it at its source port: 4011 for EDK2, 68 for
+ * iPXE. A client without an address cannot answer ARP and gets a broadcast. So does a client that gets a NAK, as its
+ * address may be unreachable.
  */
 export function replyDestination(
   request: DhcpPacket,

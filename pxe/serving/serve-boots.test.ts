@@ -36,14 +36,14 @@ beforeEach(async () => {
 });
 
 describe('serveBoots', () => {
-  it('answers a broadcast from the socket of its own address, whose way is that of the interface', () => {
+  it('replies to a broadcast from the socket bound to the interface’s address', () => {
     network.deliver(ovmfPxeDiscover, nobody, broadcast);
     expect(network.sent).toMatchObject([
       { from: { address: serverAddress, port: 67 }, to: { address: '255.255.255.255', port: 68 } },
     ]);
   });
 
-  it('answers the doctor as any firmware, and remembers no machine of it', () => {
+  it('answers a doctor probe like firmware, without recording a machine', () => {
     const before = events.length;
     const noise = Uint8Array.from({ length: noiseBytes }, (_, at) => at);
     for (const asker of askers.slice(0, 2))
@@ -52,14 +52,14 @@ describe('serveBoots', () => {
     expect([facts, events.slice(before)]).toEqual([[], []]);
   });
 
-  it('answers a relay that asks by its own port, where it asked from', () => {
+  it('replies to a relay at its source port if requested', () => {
     const relayed = withOptions(packetOf(ovmfPxeDiscover), { 82: Uint8Array.of(19, 0) });
     const relay = { address: '127.0.0.7', port: 41000 };
     network.deliver(encodeDhcp({ ...relayed, giaddr: '127.0.0.7' }), relay, { address: serverAddress, port: 67 });
     expect(network.sent).toMatchObject([{ from: { port: 67 }, to: relay }]);
   });
 
-  it('answers the second step of two-step firmware on port 4011 from there', () => {
+  it('answers two-step firmware on port 4011 from that port', () => {
     const client = { address: '10.98.0.96', port: 4011 };
     const request = { ...packetOf(ovmfPxeRequest), ciaddr: client.address };
     network.deliver(encodeDhcp(request), client, { address: serverAddress, port: 4011 });
@@ -69,7 +69,7 @@ describe('serveBoots', () => {
   it.each<BootIntent>([
     { kind: 'local-disk', machine: 'node-1' },
     { kind: 'hold', reason: 'not in the rack file' },
-  ])('is silent on DHCP, TFTP and HTTP for a machine with the intent $kind', async (wish) => {
+  ])('serves nothing over DHCP, TFTP or HTTP for the intent $kind', async (wish) => {
     intent = wish;
     network.deliver(ovmfPxeDiscover, nobody, broadcast);
     network.deliver(ovmfHttpDiscover, nobody, broadcast);
@@ -78,23 +78,23 @@ describe('serveBoots', () => {
     expect(await fetchOverTftp('talos-amd64.efi')).toBe('error 1');
   });
 
-  it('learns addresses from every machine that takes one, boot client or not', () => {
+  it('learns addresses from boot clients and other clients', () => {
     const talos = withOptions(packetOf(ovmfPxeRequest), { 60: undefined, 93: undefined });
     network.deliver(encodeDhcp(talos), nobody, broadcast);
     expect(facts).toEqual([{ kind: 'address', mac: '52:54:00:98:00:02', address: '10.98.0.96' }]);
     expect([network.sent, events.slice(1)]).toEqual([[], []]);
   });
 
-  it('tells what it drops, and why', () => {
+  it('reports dropped packets with a reason', () => {
     network.deliver(Uint8Array.of(1, 2, 3), nobody, broadcast);
     network.deliver(encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 93: undefined })), nobody, broadcast);
     expect(events.slice(1)).toMatchObject([
-      { type: 'packet.dropped', reason: '3 bytes are too few for a DHCP message' },
+      { type: 'packet.dropped', reason: 'DHCP message too short (3 bytes)' },
       { type: 'packet.dropped', reason: expect.stringContaining('option 93') as string },
     ]);
   });
 
-  it('says where it listens', () => {
+  it('reports its listening address and ports', () => {
     expect(events).toEqual([
       {
         type: 'boot.listening',
@@ -106,7 +106,7 @@ describe('serveBoots', () => {
   });
 
   it.each([{ hasDefaultRoute: true }, { isWireless: true }])(
-    'refuses an interface with %j before anything is opened, unless it is allowed by name',
+    'rejects an interface with %j before opening sockets, unless it is allowed by name',
     async (facts) => {
       await service.close();
       network.links = [{ name: 'eth1', ipv4: [], ...facts }];
@@ -117,7 +117,7 @@ describe('serveBoots', () => {
     },
   );
 
-  it('answers on each interface with the address of that interface', async () => {
+  it('replies on each interface with that interface’s address', async () => {
     await service.close();
     const openUdp = network.openUdp.bind(network);
     network.openUdp = async (options) => ({
@@ -135,7 +135,7 @@ describe('serveBoots', () => {
     ]);
   });
 
-  it('gives blocks as large as a frame of the interface takes', async () => {
+  it('limits the TFTP block size to the interface MTU', async () => {
     await service.close();
     network.links = [{ name: 'eth1', ipv4: [], mtuBytes: 1400 }];
     service = await open();
@@ -147,7 +147,7 @@ describe('serveBoots', () => {
     expect(decodeTftp(network.sent[1]?.bytes ?? ascii(''))).toMatchObject({ options: new Map([['blksize', '1368']]) });
   });
 
-  it('is silent to a machine that floods, and answers the others', () => {
+  it('throttles a flooding machine and answers the others', () => {
     for (let count = 0; count < 40; count += 1) network.deliver(ovmfPxeDiscover, nobody, broadcast);
     expect(network.sent).toHaveLength(16);
     const other = { ...packetOf(ovmfPxeDiscover), chaddr: Uint8Array.of(2, 0, 0, 0, 0, 9) };
@@ -156,7 +156,7 @@ describe('serveBoots', () => {
     expect(events.some(({ type }) => type === 'packet.dropped')).toBe(true);
   });
 
-  describe('a machine that starts with a config', () => {
+  describe('a machine with a maintenance config', () => {
     const config = 'kind: KmsgLogConfig';
     const ipxe = encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 77: ascii('iPXE') }));
     const script = async () => {
@@ -164,7 +164,7 @@ describe('serveBoots', () => {
       expect(status).toBe(200);
       return Buffer.concat(await Array.fromAsync(body as AsyncIterable<Uint8Array>)).toString();
     };
-    /** As the DHCPREQUEST of a running system tells it. */
+    /** Simulates the DHCPREQUEST of a running OS. */
     const takes = (address: string, chaddr = packetOf(ovmfPxeRequest).chaddr) => {
       const ip = Uint8Array.from(address.split('.').map(Number));
       network.deliver(
@@ -189,7 +189,7 @@ describe('serveBoots', () => {
       takes('10.0.0.9');
     });
 
-    it('is told a URL of its own in the command line, and gets it there once', async () => {
+    it('gets a one-time config URL in its kernel command line', async () => {
       const [, path = ''] =
         /initrd=talos-amd64.initrd talos.config=http:\S+?(\/config\/\S+) /.exec(await script()) ?? [];
       const response = await network.request('GET', path);
@@ -200,7 +200,7 @@ describe('serveBoots', () => {
       expect(JSON.stringify(events)).not.toContain(path);
     });
 
-    it('has each script for itself, so that a URL of an earlier boot is worth nothing', async () => {
+    it('gets a new URL with each script, which invalidates the previous one', async () => {
       const [first, second] = [await script(), await script()].map((text) => /\/config\/\S+/.exec(text)?.[0] ?? '');
       expect(first).not.toBe(second);
       expect((await network.request('GET', first ?? '')).status).toBe(404);
@@ -208,16 +208,16 @@ describe('serveBoots', () => {
     });
 
     it.each([
-      ['its address is another machine’s by now', () => takes('10.0.0.9', Uint8Array.of(2, 0, 0, 0, 0, 9))],
-      ['whoever asks for the script has another address', () => takes('10.0.0.77')],
-      ['it is to boot without one', () => (intent = { kind: 'boot', machine: 'node-1' })],
-    ])('is told none when %s', async (_, happens) => {
+      ['another machine has taken its address', () => takes('10.0.0.9', Uint8Array.of(2, 0, 0, 0, 0, 9))],
+      ['the script is requested from another address', () => takes('10.0.0.77')],
+      ['its intent has no config', () => (intent = { kind: 'boot', machine: 'node-1' })],
+    ])('gets no URL when %s', async (_, happens) => {
       happens();
       expect(await script()).not.toContain('talos.config');
     });
   });
 
-  it('starts kernel and initrd with the command line of the factory where there is one', async () => {
+  it('uses the factory’s kernel command line if there is one', async () => {
     await service.close();
     const uki = peImage({ '.cmdline': 'of-the-uki', '.linux': 'KERNEL', '.initrd': 'INITRD' });
     files.contents.set('/srv/amd64', uki);
@@ -228,7 +228,7 @@ describe('serveBoots', () => {
     expect(text).toContain(' initrd=talos-amd64.initrd of-the-factory\n');
   });
 
-  it('refuses to start without the operator’s UKI, and leaves nothing open', async () => {
+  it('refuses to start without the UKI and leaves no socket open', async () => {
     await service.close();
     files.contents.delete('/srv/arm64');
     await expect(open()).rejects.toMatchObject({
@@ -238,17 +238,17 @@ describe('serveBoots', () => {
     expect(network.openSockets).toEqual([]);
   });
 
-  it('closes what it had opened when a port is taken', async () => {
+  it('closes its sockets when a port is in use', async () => {
     await service.close();
     const openUdp = network.openUdp.bind(network);
     network.openUdp = (options) => (options.port === 67 ? Promise.reject(new Error('taken')) : openUdp(options));
     await expect(open()).rejects.toThrow('taken');
     expect(network.openSockets).toEqual([]);
-    await expect(network.request('GET', '/')).rejects.toThrow('nobody listens');
+    await expect(network.request('GET', '/')).rejects.toThrow('no server is listening');
   });
 });
 
-/** What the first answer to a read request is. */
+/** Summarizes the first response to a read request. */
 async function fetchOverTftp(file: string): Promise<string> {
   const before = network.sent.length;
   const request = encodeTftp({ kind: 'read', file, mode: 'octet', options: new Map() });

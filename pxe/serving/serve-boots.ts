@@ -24,7 +24,7 @@ import { answerHttp } from './answer-http.ts';
 import { dhcpSockets } from './dhcp-sockets.ts';
 import { type DhcpMode, serveDhcp } from './serve-dhcp.ts';
 
-/** 67, 4011, 69 and any port for HTTP on a real network; 0 lets the system choose. */
+/** On a real network: 67, 4011, 69 and any HTTP port. 0 picks a free port. */
 export interface BootPorts {
   readonly dhcp: number;
   readonly proxyDhcp: number;
@@ -32,12 +32,12 @@ export interface BootPorts {
   readonly http: number;
 }
 
-/** Where machines are answered, such as a network card or a VLAN (`eth1.40`) of it. */
+/** An interface to serve, such as a NIC or a VLAN on one (`eth1.40`). */
 export interface BootInterface {
   readonly name: string;
-  /** Its address: what replies name and leave from, and all that is bound without the help of a service manager. */
+  /** The address that replies advertise and are sent from. Without socket activation, sockets bind to it. */
   readonly address: string;
-  /** Proxy when left out. */
+  /** Defaults to proxy mode. */
   readonly dhcp?: DhcpMode;
 }
 
@@ -46,39 +46,39 @@ export interface BootServiceOptions {
   readonly files: Files;
   readonly clock: Clock;
   readonly emit: Emit;
-  /** Told every boot client and every address that a machine takes. */
+  /** Receives a fact for every boot client and every address that a machine takes. */
   readonly observe: (fact: Fact) => void;
   readonly interfaces: readonly [BootInterface, ...BootInterface[]];
-  /** Interfaces that are served although they are wireless or have the default route. */
+  /** Interfaces to serve even if they are wireless or have the default route. */
   readonly allowInterfaces?: readonly string[];
   readonly ports: BootPorts;
   readonly ukis: Ukis;
-  /** Kernel command lines as the factory gives them, for those who get kernel and initrd apart. */
+  /** Kernel command lines from the Image Factory, for clients that load kernel and initrd separately. */
   readonly commandLines?: CommandLines;
-  /** Network loaders that were found (pxe/ipxe): path by name. */
+  /** Paths of the iPXE binaries that were found (pxe/ipxe), by name. */
   readonly loaders?: Loaders;
-  /** Asked for each packet and each file request; must be quick and may change its mind. */
+  /** Called for each packet and file request, so it must be fast. Its result may change between calls. */
   readonly intentOf: (client: BootClient) => BootIntent;
-  /** Gives the configs of intents out below `/config/`; without it nobody gets one. */
+  /** Serves the intents' configs under `/config/`. Without it, none is served. */
   readonly configUrls?: ConfigUrls;
-  /** Machines that are heard whatever flood there is of others; without it all are. */
+  /** Identifies machines that are admitted even during a flood from others. By default all are. */
   readonly isNamed?: IsNamed;
-  /** Whether an answer to a DHCP message may go to this address; without it, to any. */
+  /** Whether a DHCP reply may be sent to this address; by default, to any. */
   readonly isNear?: (address: string) => boolean;
   readonly floodLimits?: FloodLimits;
   readonly transferCaps?: TransferCaps;
-  /** TFTP from one port: for clients behind NAT, or a Kubernetes Service. */
+  /** Serve all TFTP transfers from one port, for clients behind NAT or a Kubernetes Service. */
   readonly singleTftpPort?: boolean;
 }
 
 export interface BootService {
-  /** The ports that are open on the first interface, for one who asked for 0. */
+  /** The ports bound on the first interface, useful if 0 was requested. */
   readonly ports: BootPorts;
-  /** Ends all transfers; resolves when the ports are free. */
+  /** Aborts all transfers and resolves once the ports are free. */
   close(): Promise<void>;
 }
 
-/** From the script to a Talos that asks for its config: kernel and initrd have to come over a slow link first. */
+/** How long a config URL is valid. Kernel and initrd may have to cross a slow link before Talos requests it. */
 const bootTime: Millis = minutes(30);
 
 interface Opened {
@@ -86,8 +86,8 @@ interface Opened {
 }
 
 /**
- * Answers machines that power on: DHCP, TFTP and HTTP on each interface, and nowhere else. A machine gets the reply of the
- * interface that its question came by. Faults: `pxe/uki-missing`, `pxe/interface-refused`, `pxe/interfaces-indistinct`,
+ * Starts the boot server: DHCP, TFTP and HTTP on the given interfaces only. A machine is answered on the interface that
+ * its request arrived on. Faults: `pxe/uki-missing`, `pxe/interface-refused`, `pxe/interfaces-indistinct`,
  * `platform/port-taken`, `platform/port-forbidden`.
  */
 export async function serveBoots(options: BootServiceOptions): Promise<BootService> {
@@ -125,7 +125,7 @@ async function serveInterface(
     readonly shelf: BootShelf;
     readonly floodLimits: FloodLimits;
     readonly mtuBytes: number | undefined;
-    /** Whatever is opened here is put in. */
+    /** Collects everything that is opened, for cleanup. */
     readonly opened: Opened[];
   },
 ): Promise<BootPorts> {
@@ -155,7 +155,7 @@ async function serveInterface(
     },
   });
 
-  /** Each script that leaves has a URL of its own, which that machine alone can use. */
+  /** Each served script gets a new config URL that only its machine can use. */
   const configUrl = (row: BootFile, address: string): string | undefined => {
     const wish = row.kind === 'ipxe-script' && configUrls !== undefined ? machines.configAt(address) : undefined;
     if (wish === undefined || configUrls === undefined) return undefined;

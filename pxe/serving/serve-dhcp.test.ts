@@ -84,7 +84,7 @@ describe('serveDhcp', () => {
     expect([offer?.packet.options.has(60), offer?.packet.options.has(67)]).toEqual([false, false]);
   });
 
-  it('gives a boot client address and file in one offer', async () => {
+  it('gives a boot client an address and a file in one offer', async () => {
     await serve('full');
     const [offer] = await replies(ovmfPxeDiscover);
     expect(offer?.packet).toMatchObject({ siaddr: serverAddress, file: 'talos-amd64.efi' });
@@ -102,11 +102,11 @@ describe('serveDhcp', () => {
     await serve('full');
     const [offer] = await replies(ipxe);
     expect(told(offer?.packet, 'ipxe')).toContainEqual(noProxy);
-    // What the offer says in both modes is still there.
+    // The options common to both modes are still present.
     expect(told(offer?.packet, 'ipxe')).toContainEqual([1, Uint8Array.of(1)]);
   });
 
-  it('is silent to a boot client that is held, in full mode too', async () => {
+  it('sends no offer to a held boot client in full mode', async () => {
     await serve('full');
     intent = { kind: 'hold', reason: 'not in the rack file' };
     expect(await replies(ovmfPxeDiscover)).toEqual([]);
@@ -120,8 +120,8 @@ describe('serveDhcp', () => {
     expect(ack).toMatchObject({ from: { port: 4011 }, to: client, packet: { file: 'talos-amd64.efi' } });
   });
 
-  describe('where addresses are for firmware alone', () => {
-    it('gives a boot client address and file, and nobody else anything', async () => {
+  describe('firmware mode', () => {
+    it('serves only boot clients, with an address and a file', async () => {
       await serve('full', true);
       const [offer] = await replies(ovmfPxeDiscover);
       expect(offer?.packet).toMatchObject({ file: 'talos-amd64.efi' });
@@ -141,7 +141,7 @@ describe('serveDhcp', () => {
       expect(await replies(plain)).toEqual([]);
     });
 
-    it('hears that an address is in use, although EDK2 does not say then that it is a boot client', async () => {
+    it('handles EDK2’s DECLINE, which lacks the boot client options', async () => {
       await serve('full', true);
       const [offer] = await replies(ovmfPxeDiscover);
       const taken = Uint8Array.from((offer?.packet.yiaddr ?? '').split('.').map(Number));
@@ -154,7 +154,7 @@ describe('serveDhcp', () => {
       expect(again?.packet.yiaddr).not.toBe(offer?.packet.yiaddr);
     });
 
-    it('gives a boot client behind a relay a file without an address, since the pool is of another network', async () => {
+    it('gives a relayed boot client a file but no address', async () => {
       await serve('full', true);
       const relayed = encodeDhcp({ ...packetOf(ovmfPxeDiscover), giaddr: '10.99.0.1' });
       const [offer] = await replies(relayed, { address: '10.99.0.1', port: 67 });
@@ -162,13 +162,13 @@ describe('serveDhcp', () => {
       expect(offer?.to.address).toBe('10.99.0.1');
     });
 
-    it('gives iPXE a file without an address, since it takes the first address of all', async () => {
+    it('gives iPXE a file but no address', async () => {
       await serve('full', true);
       const [offer] = await replies(encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 77: ascii('iPXE') })));
       expect([offer?.packet.yiaddr, offer?.packet.file]).toEqual(['0.0.0.0', 'http://10.98.0.1:8080/talos-amd64.ipxe']);
     });
 
-    it('refuses nobody an address that another server gave', async () => {
+    it('does not NAK another server’s lease', async () => {
       await serve('full', true);
       const renewing = withOptions(packetOf(ovmfPxeRequest), { 50: Uint8Array.of(192, 168, 1, 1), 54: undefined });
       expect(await replies(encodeDhcp(renewing))).toEqual([]);
@@ -176,31 +176,28 @@ describe('serveDhcp', () => {
     });
   });
 
-  it.each(['proxy', 'full'] as const)(
-    'in %s mode sends nothing to where a forged message wants an answer',
-    async (kind) => {
-      await serve(kind, false, (address) => address.startsWith('10.98.'));
-      const forged = [{ giaddr: '8.8.8.8' }, { giaddr: '255.255.255.255' }, { ciaddr: '8.8.8.8' }].map((fields) =>
-        encodeDhcp({ ...packetOf(ovmfPxeDiscover), ...fields }),
-      );
-      for (const discover of forged) expect(await replies(discover)).toEqual([]);
-      const inform = encodeDhcp({ ...message('inform', 7, { ciaddr: '8.8.8.8' }) });
-      expect([await replies(inform), await replies(ovmfPxeRequest, { address: '8.8.8.8', port: 53 }, boots)]).toEqual([
-        [],
-        [],
-      ]);
-      expect(events.filter(({ type }) => type === 'packet.dropped').length).toBeGreaterThanOrEqual(4);
-      expect(await replies(ovmfPxeDiscover)).toHaveLength(1);
-    },
-  );
+  it.each(['proxy', 'full'] as const)('sends no reply to a forged destination in %s mode', async (kind) => {
+    await serve(kind, false, (address) => address.startsWith('10.98.'));
+    const forged = [{ giaddr: '8.8.8.8' }, { giaddr: '255.255.255.255' }, { ciaddr: '8.8.8.8' }].map((fields) =>
+      encodeDhcp({ ...packetOf(ovmfPxeDiscover), ...fields }),
+    );
+    for (const discover of forged) expect(await replies(discover)).toEqual([]);
+    const inform = encodeDhcp({ ...message('inform', 7, { ciaddr: '8.8.8.8' }) });
+    expect([await replies(inform), await replies(ovmfPxeRequest, { address: '8.8.8.8', port: 53 }, boots)]).toEqual([
+      [],
+      [],
+    ]);
+    expect(events.filter(({ type }) => type === 'packet.dropped').length).toBeGreaterThanOrEqual(4);
+    expect(await replies(ovmfPxeDiscover)).toHaveLength(1);
+  });
 
-  it('answers nothing that relays pass on in a circle', async () => {
+  it('drops a message in a relay loop', async () => {
     await serve('proxy');
     const relayed = (hops: number) => encodeDhcp({ ...packetOf(ovmfPxeDiscover), giaddr: '10.99.0.1', hops });
     expect([(await replies(relayed(16))).length, (await replies(relayed(17))).length]).toEqual([1, 0]);
   });
 
-  it('does not believe that a machine has an address which is refused, whoever asks in its name', async () => {
+  it('does not record an address that it refused with a NAK', async () => {
     await serve('full');
     const [offer] = await replies(plain);
     const requestedAddress = offer?.packet.yiaddr ?? '';
@@ -209,20 +206,20 @@ describe('serveDhcp', () => {
     expect(facts).toEqual([{ kind: 'address', mac: '52:54:00:00:00:07', address: requestedAddress }]);
   });
 
-  it('only listens when it is off, and learns as much as otherwise', async () => {
+  it('records facts but does not reply in off mode', async () => {
     await serve('off');
     expect(await replies(ovmfPxeDiscover)).toEqual([]);
     await replies(ovmfPxeRequest);
     expect(facts).toEqual([{ kind: 'address', mac: '52:54:00:98:00:02', address: '10.98.0.96' }]);
   });
 
-  it('broadcasts a refusal, even to a client with an address', async () => {
+  it('broadcasts a NAK even to a client with an address', async () => {
     await serve('full');
     const [nak] = await replies(encodeDhcp(message('request', 7, { ciaddr: '192.168.1.1' })));
     expect([said(nak?.packet), nak?.to]).toEqual(['nak', { address: '255.255.255.255', port: 68 }]);
   });
 
-  it('tells when a lease could not be written, and says nothing to the client', async () => {
+  it('reports a failed lease write and sends no reply', async () => {
     await serve('full');
     const [offer] = await replies(plain);
     files.appendDurably = () => Promise.reject(new Error('the disk is full'));
@@ -231,10 +228,10 @@ describe('serveDhcp', () => {
       options: [encodedOption('requestedAddress', address), encodedOption('serverIdentifier', serverAddress)],
     });
     expect(await replies(encodeDhcp(request))).toEqual([]);
-    expect(events.at(-1)).toMatchObject({ reason: 'the lease was not written: the disk is full' });
+    expect(events.at(-1)).toMatchObject({ reason: 'cannot write the lease: the disk is full' });
   });
 
-  it('closes what it had opened when a port is taken', async () => {
+  it('closes its sockets when a port is in use', async () => {
     const openUdp = network.openUdp.bind(network);
     network.openUdp = (options) => (options.port === 67 ? Promise.reject(new Error('taken')) : openUdp(options));
     await expect(serve('proxy')).rejects.toThrow('taken');

@@ -4,9 +4,9 @@ import type { DhcpServer } from '../dhcp-server/dhcp-server.ts';
 import { answerDhcp, answerFullDhcp, type DhcpAnswerOptions, type Reply } from './answer-dhcp.ts';
 
 /**
- * - `proxy`: another server gives the addresses, we give the boot files.
- * - `full`: we give both; with `onlyFirmware` to machines while they boot, and another server to all others.
- * - `off`: another server gives both (see `rackwright dhcp print`); we only listen, so as to know who boots what.
+ * - `proxy`: another server assigns addresses; Rackwright offers boot files.
+ * - `full`: Rackwright does both. With `onlyFirmware`, only for boot clients; another server handles the rest.
+ * - `off`: another server does both (see `rackwright dhcp print`); Rackwright only listens, to track boots.
  */
 export type DhcpMode =
   | { readonly kind: 'proxy' }
@@ -16,7 +16,7 @@ export type DhcpMode =
 export interface DhcpServiceOptions extends DhcpAnswerOptions {
   readonly network: Pick<Network, 'openUdp'>;
   readonly mode: DhcpMode;
-  /** 67 and 4011 on a real network; 0 lets the system choose. */
+  /** 67 and 4011 on a real network. 0 picks a free port. */
   readonly ports: { readonly dhcp: number; readonly proxyDhcp: number };
 }
 
@@ -26,10 +26,10 @@ export interface DhcpServiceHandle {
 }
 
 /**
- * Listens on the DHCP ports of one address. Two sockets have port 67: the one bound to 255.255.255.255 hears broadcasts
- * even where another DHCP server of this host holds the port; the one bound to our address hears relays and renewals, and
- * all replies leave by it, because a broadcast from it takes the way of its interface. Faults: `platform/port-taken`,
- * `platform/port-forbidden`.
+ * Listens on the DHCP ports of one address. Port 67 has two sockets. The one bound to 255.255.255.255 receives
+ * broadcasts even if another DHCP server on this host holds the port. The one bound to the server address receives
+ * relayed messages and renewals, and sends all replies, so that broadcasts leave on its interface. Faults:
+ * `platform/port-taken`, `platform/port-forbidden`.
  */
 export async function serveDhcp(options: DhcpServiceOptions): Promise<DhcpServiceHandle> {
   const { network, serverAddress, mode, emit } = options;
@@ -44,7 +44,7 @@ export async function serveDhcp(options: DhcpServiceOptions): Promise<DhcpServic
       (reply) => reply && send(reply),
       (thrown: unknown) => {
         const reason = thrown instanceof Error ? thrown.message : String(thrown);
-        emit({ type: 'packet.dropped', from: from.address, reason: `the lease was not written: ${reason}` });
+        emit({ type: 'packet.dropped', from: from.address, reason: `cannot write the lease: ${reason}` });
       },
     );
   };

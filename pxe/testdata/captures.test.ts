@@ -4,14 +4,14 @@ import { describe, expect, it } from 'vitest';
 import { bytesOfHex } from '../hex.fixture.ts';
 import { describeDatagram } from './describe-datagram.fixture.ts';
 
-/** What each firmware sent and was sent, as the firmware suite recorded it: bytes, and beside them what they mean. */
+/** The datagrams exchanged with each firmware, as recorded by the firmware suite: raw bytes and their decoded form. */
 const folder = join(import.meta.dirname, 'captures');
 
 describe.each(readdirSync(folder))('the datagrams of %s', (name) => {
   const text = readFileSync(join(folder, name), 'utf8');
   const records = text.split(/\n\n(?=[<>])/).slice(1);
 
-  it('are read by our decoders as they were when they were recorded', () => {
+  it('decode as they did when they were recorded', () => {
     let count = 0;
     for (const record of records) {
       const [head = '', ...lines] = record.trimEnd().split('\n');

@@ -7,7 +7,7 @@ import { textOfBytes } from '../wire-text.ts';
 const nameOf = (table: Readonly<Record<string, number>>, value: number | undefined) =>
   Object.entries(table).find(([, one]) => one === value)?.[0];
 
-/** A datagram of a boot service as people read it, one line a field. */
+/** Formats a DHCP or TFTP datagram for reading, one field per line. */
 export function describeDatagram(port: number, bytes: Uint8Array): string[] {
   return port === 69 ? describeTftp(bytes) : describeDhcp(bytes);
 }

@@ -1,9 +1,9 @@
 import type { ReadableFile } from '../../core/ports.ts';
 
-/** Read at once, so that a lock-step client does not cost a read of the disk for each block. */
+/** Read-ahead size, so that a lock-step client does not cause a disk read per block. */
 const readAheadBytes = 256 * 1024;
 
-/** Gives the blocks of a file in order, out of one larger piece that is read ahead. */
+/** Provides a file's blocks in order from a read-ahead buffer. */
 export class BlockReader {
   readonly #file: ReadableFile;
   readonly #blockSize: number;
@@ -15,7 +15,7 @@ export class BlockReader {
     this.#blockSize = blockSize;
   }
 
-  /** The data of a block (counted from 1) when it is at hand; else `load` has to fetch it. */
+  /** Returns a block's data (numbered from 1) if it is buffered. Otherwise call `load` first. */
   take(block: number): Uint8Array | undefined {
     const from = (block - 1) * this.#blockSize;
     const to = Math.min(from + this.#blockSize, this.#file.sizeBytes);
@@ -23,12 +23,12 @@ export class BlockReader {
     return this.#piece.subarray(from - this.#start, to - this.#start);
   }
 
-  /** Reads from this block on. Rejects when the file is shorter than it was when opened. */
+  /** Fills the buffer from this block on. Rejects if the file has shrunk since it was opened. */
   async load(block: number): Promise<void> {
     const from = (block - 1) * this.#blockSize;
     const length = Math.min(Math.max(readAheadBytes, this.#blockSize), this.#file.sizeBytes - from);
     const piece = await this.#file.read(from, length);
-    if (piece.length < length) throw new RangeError('the file became shorter while it was sent');
+    if (piece.length < length) throw new RangeError('the file was truncated during the transfer');
     this.#start = from;
     this.#piece = piece;
   }

@@ -1,16 +1,16 @@
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, millis } from '../../core/values/millis.ts';
 
-/** How exactly deadlines are kept. */
+/** The resolution of deadlines. */
 const tick = millis(10);
 
 export interface Deadlined {
-  /** May move at any time. */
+  /** May change at any time. */
   readonly deadline: Millis;
   onDeadline(): void;
 }
 
-/** One timer for all transfers: a deadline moves with every packet, and moving it must cost nothing. */
+/** One timer for all transfers. A deadline moves with every packet, so moving it must be free. */
 export class DeadlineWatch {
   readonly #clock: Clock;
   readonly #watched = new Set<Deadlined>();

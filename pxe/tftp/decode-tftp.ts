@@ -1,11 +1,12 @@
+import { plural } from '../../core/values/plural.ts';
 import { textOfBytes } from '../wire-text.ts';
 import { opcode, type TftpOptions, type TftpPacket } from './tftp-packet.ts';
 
 export type DecodedTftp = TftpPacket | { readonly kind: 'malformed'; readonly reason: string };
 
-/** The TFTP packet in a datagram, or why there is none. Takes any bytes and never throws. */
+/** Decodes a datagram into a TFTP packet or a reason why it is malformed. Never throws. */
 export function decodeTftp(datagram: Uint8Array): DecodedTftp {
-  if (datagram.length < 4) return malformed(`${datagram.length} bytes are too few for a TFTP packet`);
+  if (datagram.length < 4) return malformed(`TFTP packet too short (${plural(datagram.length, 'byte')})`);
   const at = (index: number) => datagram[index] ?? 0;
   const code = (at(0) << 8) | at(1);
   const number = (at(2) << 8) | at(3);
@@ -22,7 +23,7 @@ export function decodeTftp(datagram: Uint8Array): DecodedTftp {
     case opcode.optionAck:
       return decodeOptionAck(optionsOf(stringsOf(datagram)));
     default:
-      return malformed(`opcode ${code} is not one of TFTP`);
+      return malformed(`unknown TFTP opcode ${code}`);
   }
 }
 
@@ -45,7 +46,7 @@ function optionsOf(strings: readonly string[]): TftpOptions {
   return options;
 }
 
-/** The strings after the opcode; one that no NUL ends does not count. */
+/** Returns the NUL-terminated strings after the opcode. An unterminated one is ignored. */
 function stringsOf(packet: Uint8Array): string[] {
   return textOfBytes(packet.subarray(2)).split('\0').slice(0, -1);
 }

@@ -1,7 +1,6 @@
 import { bytesOfText } from '../wire-text.ts';
 import { opcode, type TftpPacket } from './tftp-packet.ts';
 
-/** The bytes of a TFTP packet. */
 export function encodeTftp(packet: TftpPacket): Uint8Array {
   switch (packet.kind) {
     case 'read':

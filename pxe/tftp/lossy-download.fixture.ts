@@ -3,22 +3,25 @@ import { FakeClock, FakeFiles, FakeNetwork, settle } from '../fake-world.fixture
 import { decodeTftp } from './decode-tftp.ts';
 import { serveTftp } from './serve-tftp.ts';
 
-/** A file over a link of a given badness to a client as EDK2 is; the same seed loses the same packets. */
+/** A simulated download over a lossy link to an EDK2-like client. The same seed loses the same packets. */
 export interface LossyDownload {
   readonly seed: number;
-  /** Of the packets, each way, 0 to 1. */
+  /** The fraction of packets lost in each direction, 0 to 1. */
   readonly loss: number;
   readonly oneWay: Millis;
-  /** The network delivers each of these twice, as a loop of switches or a bond that broadcasts does. */
+  /** Packet kinds that are delivered twice, as by a switching loop or a broadcast bond. */
   readonly doubles?: readonly ('data' | 'ack')[];
   readonly blocks: number;
   readonly windowSize: number;
-  /** What the client does when nothing comes, and how often; EDK2: 4 s, 6 times. */
+  /** The client's retransmission timeout and attempts. EDK2 uses 4 s and 6. */
   readonly clientTimer?: Millis;
   readonly tries?: number;
-  /** It says once what it has, and ignores all further blocks that are not the next; each starts its timer anew (atftp). */
+  /**
+   * Like atftp, the client acknowledges a gap once and ignores further out-of-order blocks, each of which resets its
+   * timer.
+   */
   readonly saysOnce?: boolean;
-  /** How long the client takes for one packet while it waits for this block. */
+  /** The client's processing time per packet while it waits for this block. */
   readonly packetTime?: (nextBlock: number) => Millis;
 }
 
@@ -34,8 +37,8 @@ const client = { address: '10.0.0.9', port: 2000 };
 const longest = seconds(600);
 
 /**
- * Downloads on a clock of its own. The client acknowledges each full window and the last block, and what it has with each
- * block that is not the next one, whether it had that block before or misses one between (EDK2 Mtftp4RrqHandleData).
+ * Runs the download on a fake clock. The client acknowledges each full window and the last block, and repeats its last
+ * ACK for every duplicate or out-of-order block (EDK2 Mtftp4RrqHandleData).
  */
 export async function downloadOverLossyLink(link: LossyDownload): Promise<LossyDownloadEnd> {
   const {
@@ -123,7 +126,7 @@ export async function downloadOverLossyLink(link: LossyDownload): Promise<LossyD
   return { isComplete: next > blocks, duration, resentBlocks: await resent.promise };
 }
 
-/** Xorshift (Marsaglia 2003): fractions below 1 that only depend on the seed. */
+/** Xorshift (Marsaglia 2003): deterministic pseudo-random fractions below 1. */
 function fractions(seed: number): () => number {
   let state = (seed * 2_654_435_761) >>> 0 || 1;
   return () => {

@@ -1,35 +1,36 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { ReadRequest, TftpOptions } from './tftp-packet.ts';
 
-/** How one file is sent. */
+/** The negotiated parameters of one transfer. */
 export interface TransferTerms {
   /** Bytes of data in a block. */
   readonly blockSize: number;
-  /** Blocks sent before an ACK is waited for. */
+  /** Blocks sent before waiting for an ACK. */
   readonly windowSize: number;
-  /** How long an answer is waited for the first time. */
+  /** The initial retransmission timeout. */
   readonly retransmitAfter: Millis;
-  /** What the OACK says; empty when the client asked for nothing that we know, and then DATA 1 is the first answer. */
+  /** The options for the OACK. If empty, the first response is DATA 1. */
   readonly accepted: TftpOptions;
 }
 
-/** What IP, UDP and TFTP put in front of a block. */
+/** The combined size of the IP, UDP and TFTP headers. */
 const headerBytes = 32;
-/** The largest block of RFC 2348. */
+/** The maximum block size in RFC 2348. */
 const largestBlockSize = 65_464;
 
-/** The largest block that leaves in one frame of a link with this MTU: 1468 bytes on Ethernet. Fragments are what firmware loses. */
+/** The largest block that fits one frame at this MTU: 1468 bytes on Ethernet. Firmware tends to lose fragments. */
 export const largestBlockOf = (mtuBytes: number): number =>
   Math.min(Math.max(mtuBytes - headerBytes, 8), largestBlockSize);
 
-/** Clients are known to fail above this, and the gain is gone long before. */
+/** Some clients fail with larger windows, and throughput levels off well before this. */
 const largestWindowSize = 64;
-/** Seconds, of the 255 that RFC 2349 allows: a client that is gone must not keep its session for half an hour. */
+/** In seconds. RFC 2349 allows 255, but a dead client must not keep its session for half an hour. */
 const longestTimeout = 60;
 
 /**
- * The terms of a transfer of `sizeBytes` (RFC 2347, 2348, 2349, 7440): what was asked for or less, never more, and nothing
- * that was not asked for, because EDK2 breaks off when the OACK holds a stranger. A value out of its range counts as not asked.
+ * Negotiates the options for a file of `sizeBytes` (RFC 2347, 2348, 2349, 7440). Values never exceed the requested
+ * ones, and only requested options are returned, because EDK2 aborts on any other in the OACK. Out-of-range values are
+ * ignored.
  */
 export function negotiateOptions(
   request: ReadRequest,

@@ -1,6 +1,6 @@
 /**
- * The name in a read request as the boot-file table writes it: no leading slashes, backslashes turned, and without the
- * blanks and 0xFF bytes that some ROMs leave at the end. `undefined` for a name that climbs out (`..`).
+ * Normalizes a requested file name for the boot-file table: converts backslashes, and strips leading slashes and the
+ * trailing spaces and 0xFF bytes that some ROMs add. `undefined` for path traversal (`..`).
  */
 export function parseFileName(text: string): string | undefined {
   const name = text

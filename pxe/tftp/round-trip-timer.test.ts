@@ -9,17 +9,17 @@ const after = (samples: readonly number[], isFixed = false) => {
 };
 
 describe('RoundTripTimer', () => {
-  it('waits a second before anything is known, then three times the first round trip', () => {
+  it('starts at one second, then uses three times the first round trip', () => {
     expect(after([]).wait).toBe(1000);
     expect(after([100]).wait).toBe(300);
   });
 
-  it('comes down to what a steady link needs, and never below 30 ms', () => {
+  it('converges on a steady link, but not below 30 ms', () => {
     expect(after(Array<number>(100).fill(10)).wait).toBe(30);
     expect(after(Array<number>(100).fill(200)).wait).toBeCloseTo(200, 0);
   });
 
-  it('waits longer with each silence, up to eight seconds, until there is an answer to what left once', () => {
+  it('backs off up to eight seconds until a block is acknowledged without a retransmission', () => {
     const timer = after([100]);
     const waits = Array.from({ length: 10 }, () => {
       timer.onSilence();
@@ -30,7 +30,7 @@ describe('RoundTripTimer', () => {
     expect(timer.wait).toBe(millis(250));
   });
 
-  it('keeps what the client asked for', () => {
+  it('keeps the timeout that the client requested', () => {
     expect(after([1, 1, 1], true).wait).toBe(1000);
   });
 });

@@ -1,23 +1,23 @@
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 
-/** Below this a busy client is taken for a lost packet. */
+/** Below this, a busy client would be mistaken for packet loss. */
 const shortest = millis(30);
-/** atftp ignores what it has, and starts its 5 s anew with each such block: it has to hear nothing for longer to say what it has. */
+/** atftp ignores duplicate blocks but resets its 5 s timer on each, so it repeats its ACK only after a longer pause. */
 const longest = seconds(8);
-/** Gentler than RFC 6298: firmware gives up after six silences of its own. */
+/** Slower backoff than RFC 6298, because firmware gives up after six timeouts of its own. */
 const growth = 1.5;
 
 /**
- * How long an answer is waited for, by RFC 6298: the smoothed round trip and four times its variation, longer with
- * each time that nothing came. With a fixed second, as TFTP servers have it, one lost packet costs as much as a thousand blocks.
+ * The retransmission timeout of RFC 6298: the smoothed round-trip time plus four times its variation, with backoff.
+ * With the usual fixed second of TFTP servers, one lost packet costs as much time as a thousand blocks.
  */
 export class RoundTripTimer {
   readonly #first: Millis;
-  /** What the client asked for with the timeout option (RFC 2349) stays as it is. */
+  /** A timeout that the client requested (RFC 2349) is not adapted. */
   readonly #isFixed: boolean;
   #smoothed: number | undefined;
   #variation = 0;
-  #silences = 0;
+  #timeouts = 0;
 
   constructor(first: Millis, isFixed: boolean) {
     this.#first = first;
@@ -29,15 +29,15 @@ export class RoundTripTimer {
       this.#isFixed || this.#smoothed === undefined
         ? this.#first
         : Math.max(shortest, this.#smoothed + 4 * this.#variation);
-    return millis(Math.min(base * growth ** this.#silences, Math.max(longest, this.#first)));
+    return millis(Math.min(base * growth ** this.#timeouts, Math.max(longest, this.#first)));
   }
 
   /**
-   * An answer came to what was sent once. Other answers tell nothing (Karn), and the longer wait stays: a client that
-   * became slower would else be sent everything twice from then on.
+   * Records the round trip of a block that was sent only once. Retransmissions give no sample and keep the backoff
+   * (Karn's algorithm); otherwise a client that has slowed down would get every block twice.
    */
   onAnswer(roundTrip: number): void {
-    this.#silences = 0;
+    this.#timeouts = 0;
     if (this.#smoothed === undefined) {
       this.#smoothed = roundTrip;
       this.#variation = roundTrip / 2;
@@ -48,6 +48,6 @@ export class RoundTripTimer {
   }
 
   onSilence(): void {
-    this.#silences += 1;
+    this.#timeouts += 1;
   }
 }

@@ -39,7 +39,7 @@ function serveOn(more: Partial<TftpServiceOptions> = {}): Promise<TftpService> {
 }
 
 describe('serveTftp', () => {
-  it('sends a file from a port of its own, and says so when the last block is acknowledged', async () => {
+  it('sends a file from a new port and reports it after the last ACK', async () => {
     await ask('talos-amd64.efi');
     const tid = network.sent[0]?.from ?? at;
     expect(tid.port).not.toBe(69);
@@ -62,7 +62,7 @@ describe('serveTftp', () => {
     expect([network.openSockets, files.openCount]).toEqual([[at], 0]);
   });
 
-  it('tells a size probe from a transfer', async () => {
+  it('distinguishes a size probe from a transfer', async () => {
     await ask('talos-amd64.efi', { tsize: '0' });
     say({ kind: 'error', code: 8, message: '' }, client, network.sent[0]?.from ?? at);
     await settle();
@@ -70,7 +70,7 @@ describe('serveTftp', () => {
     expect([events, network.openSockets]).toEqual([[probed], [at]]);
   });
 
-  it('answers a repeated request again from the transfer under way', async () => {
+  it('answers a repeated request from the existing transfer', async () => {
     await ask('talos-amd64.efi');
     await ask('talos-amd64.efi');
     const [first, second, ...more] = network.sent;
@@ -78,7 +78,7 @@ describe('serveTftp', () => {
     expect([second, more]).toEqual([first, []]);
   });
 
-  it('does not answer a repeated request of a client that has begun to read', async () => {
+  it('ignores a repeated request once the client has started reading', async () => {
     await ask('talos-amd64.efi', { windowsize: '4' });
     say({ kind: 'ack', block: 0 }, client, network.sent[0]?.from ?? at);
     await settle();
@@ -87,14 +87,14 @@ describe('serveTftp', () => {
     expect(network.sent).toHaveLength(length);
   });
 
-  it('believes a client that asks for something else from the same port', async () => {
+  it('replaces the transfer when the same port requests another file', async () => {
     await ask('talos-amd64.efi');
     await ask('talos-amd64.efi', { blksize: '1024' });
     expect(answers().map((packet) => packet.kind)).toEqual(['data', 'optionAck']);
     expect(network.openSockets).toHaveLength(2);
   });
 
-  it('turns a stranger away from a transfer, and goes on with it', async () => {
+  it('rejects packets from another endpoint and continues the transfer', async () => {
     await ask('talos-amd64.efi');
     const tid = network.sent[0]?.from ?? at;
     say({ kind: 'ack', block: 1 }, { ...client, port: 7777 }, tid);
@@ -108,25 +108,25 @@ describe('serveTftp', () => {
   });
 
   it.each([
-    ['a file that is not open to anybody', 'autoexec.ipxe', 1],
-    ['a path on the disk', '/srv/uki', 1],
-    ['a name that climbs out', 'a/../../talos-amd64.efi', 2],
-    ['a name that climbs out the other way', '..\\talos-amd64.efi', 2],
-    ['no name', '', 2],
-  ])('refuses %s at once', async (_, name, code) => {
+    ['a file that is not being served', 'autoexec.ipxe', 1],
+    ['a filesystem path', '/srv/uki', 1],
+    ['path traversal', 'a/../../talos-amd64.efi', 2],
+    ['path traversal with a backslash', '..\\talos-amd64.efi', 2],
+    ['an empty name', '', 2],
+  ])('rejects %s immediately', async (_, name, code) => {
     await ask(name);
     expect(answers()).toMatchObject([{ kind: 'error', code }]);
   });
 
   it.each(['/talos-amd64.efi', '\\talos-amd64.efi', 'talos-amd64.efi\u00ff', 'talos-amd64.efi '])(
-    'finds a file that firmware calls %j',
+    'finds a file that firmware requests as %j',
     async (name) => {
       await ask(name);
       expect(answers()).toMatchObject([{ kind: 'data', block: 1 }]);
     },
   );
 
-  it('takes no files and no text mode', async () => {
+  it('rejects writes and netascii mode', async () => {
     say({ kind: 'write', file: 'talos-amd64.efi', mode: 'octet', options: new Map() }, client, at);
     say({ kind: 'read', file: 'talos-amd64.efi', mode: 'netascii', options: new Map() }, client, at);
     await settle();
@@ -136,7 +136,7 @@ describe('serveTftp', () => {
     ]);
   });
 
-  it('holds no more than eight transfers for one address, and lets others in', async () => {
+  it('limits an address to eight transfers and still admits others', async () => {
     for (let n = 0; n < 10; n += 1) await ask('talos-amd64.efi', {}, { ...client, port: 2000 + n });
     await ask('talos-amd64.efi', {}, { address: '10.0.0.10', port: 2000 });
     expect(network.sent.map(({ to }) => `${to.address}:${to.port}`)).toEqual([
@@ -145,20 +145,20 @@ describe('serveTftp', () => {
     ]);
   });
 
-  it('reports a file that did not arrive', async () => {
+  it('reports an incomplete transfer', async () => {
     await ask('talos-amd64.efi');
     for (let second = 0; second < 40; second += 1) await clock.advance(seconds(1));
     expect(events).toMatchObject([{ type: 'file.started' }, { type: 'file.served', bytes: 0, complete: false }]);
   });
 
-  it('tells when the operator’s file is gone', async () => {
+  it('reports a file that has been removed', async () => {
     files.contents.clear();
     await ask('talos-amd64.efi');
     expect(answers()).toMatchObject([{ kind: 'error', code: 1 }]);
     expect(network.openSockets).toEqual([at]);
   });
 
-  it('serves from its one port when asked to, and knows its clients apart', async () => {
+  it('serves several clients in single-port mode', async () => {
     await service.close();
     service = await serveOn({ singlePort: true });
     const other = { address: '10.0.0.10', port: 1833 };
@@ -180,7 +180,7 @@ describe('serveTftp', () => {
     expect(network.openSockets).toEqual([at]);
   });
 
-  it('tells how a transfer went', async () => {
+  it('reports transfer statistics', async () => {
     await ask('talos-amd64.efi', { blksize: '400', windowsize: '2', tsize: '0' });
     const tid = network.sent[0]?.from ?? at;
     await clock.advance(millis(20));
@@ -204,14 +204,14 @@ describe('serveTftp', () => {
     ]);
   });
 
-  it('keeps to the largest block that the link takes', async () => {
+  it('limits the block size to the link MTU', async () => {
     await service.close();
     service = await serveOn({ largestBlockBytes: 1368 });
     await ask('talos-amd64.efi', { blksize: '1468' });
     expect(answers()).toMatchObject([{ kind: 'optionAck', options: new Map([['blksize', '1368']]) }]);
   });
 
-  it('hears nobody whom it does not admit', async () => {
+  it('ignores clients that are not admitted', async () => {
     await service.close();
     service = await serveOn({ admits: ({ address }) => address !== client.address });
     await ask('talos-amd64.efi');
@@ -219,12 +219,12 @@ describe('serveTftp', () => {
     expect(network.sent.map(({ to }) => to.address)).toEqual(['10.0.0.10']);
   });
 
-  it('drops what is no TFTP and tells why', async () => {
+  it('drops malformed packets with a reason', async () => {
     network.deliver(Uint8Array.of(9), client, at);
     expect(events).toMatchObject([{ type: 'packet.dropped', from: '10.0.0.9' }]);
   });
 
-  it('leaves no port and no file open when it is closed', async () => {
+  it('closes all ports and files on close', async () => {
     await ask('talos-amd64.efi');
     await service.close();
     expect([network.openSockets, files.openCount]).toEqual([[], 0]);

@@ -9,7 +9,7 @@ import { parseFileName } from './parse-file-name.ts';
 import { type ReadRequest, type TftpPacket, tftpError } from './tftp-packet.ts';
 import { createOutbox, TftpTransfer, type TransferEnd } from './tftp-transfer.ts';
 
-/** Transfers at the same time. A request beyond is not answered: the client asks again when others have finished. */
+/** Limits on concurrent transfers. Excess requests are ignored, and the client retries. */
 export interface TransferCaps {
   readonly total: number;
   readonly ofOneAddress: number;
@@ -19,7 +19,7 @@ const defaultCaps: TransferCaps = { total: 2048, ofOneAddress: 8 };
 
 export interface TftpService {
   readonly local: Endpoint;
-  /** Ends all transfers; resolves when their ports are free. */
+  /** Aborts all transfers and resolves once their ports are free. */
   close(): Promise<void>;
 }
 
@@ -28,20 +28,20 @@ export interface TftpServiceOptions {
   readonly files: Pick<Files, 'open'>;
   readonly clock: Clock;
   readonly emit: Emit;
-  /** `interface`: as `UdpOptions.interface`. `address` is what transfers are sent from. */
+  /** `interface` is as in `UdpOptions.interface`. `address` is the source address of transfers. */
   readonly at: Endpoint & { readonly interface?: string };
-  /** The path of the file that may be sent under this name now; `undefined` for all others. */
+  /** Returns the path to serve for this name, or `undefined` if it may not be served now. */
   readonly pathOf: (name: string) => string | undefined;
-  /** Asked for each packet that reaches the port of the service. */
+  /** Called for each packet to the service port. */
   readonly admits?: (from: Endpoint) => boolean;
   readonly caps?: TransferCaps;
-  /** Of the link; 1468 bytes when left out. */
+  /** The largest block that fits the link. Defaults to 1468 bytes. */
   readonly largestBlockBytes?: number | undefined;
-  /** All transfers leave from the port of the service: for clients behind NAT, or a Kubernetes Service. */
+  /** Send all transfers from the service port, for clients behind NAT or a Kubernetes Service. */
   readonly singlePort?: boolean;
 }
 
-/** What one server's transfers share. */
+/** State shared by all transfers of a server. */
 interface Shared extends TftpServiceOptions {
   readonly watch: DeadlineWatch;
   readonly outbox: Uint8Array;
@@ -57,15 +57,16 @@ interface Session {
   over: Promise<void>;
 }
 
-/** Where a session sends from. */
+/** The socket that a session sends from. */
 interface Outlet {
   readonly socket: Pick<UdpSocket, 'send' | 'sendSegments'>;
   close(): Promise<void>;
 }
 
 /**
- * Read-only TFTP (RFC 1350). Each transfer has a port of its own, its transfer identifier. A read request that repeats
- * one under way joins it: a client that did not hear us in time must not be served twice.
+ * Starts a read-only TFTP server (RFC 1350). Each transfer has its own port, which is its transfer identifier. A
+ * repeated read request joins the transfer in progress, so that a client that missed the first response is not served
+ * twice.
  */
 export async function serveTftp(options: TftpServiceOptions): Promise<TftpService> {
   const { network, emit, at, caps = defaultCaps, singlePort = false } = options;
@@ -93,7 +94,7 @@ export async function serveTftp(options: TftpServiceOptions): Promise<TftpServic
     switch (packet.kind) {
       case 'read': {
         if (packet.mode !== 'octet') {
-          refuse(tftpError.undefined, `mode ${packet.mode} is not served; use octet (binary)`);
+          refuse(tftpError.undefined, `mode ${packet.mode} is not supported; use octet (binary)`);
           return;
         }
         const name = parseFileName(packet.file);
@@ -157,7 +158,7 @@ export async function serveTftp(options: TftpServiceOptions): Promise<TftpServic
   };
 }
 
-/** Sends one file; `undefined` when it could not be begun, and then the client knows. */
+/** Sends one file. Returns `undefined` if the transfer could not start. */
 async function transfer(
   options: Shared,
   session: Session,
@@ -185,17 +186,17 @@ async function transfer(
     if (end.outcome === 'probe') options.emit({ type: 'file.probed', ...about });
     return end;
   } catch (thrown) {
-    const reason = `${request.file} cannot be sent: ${faultFrom(thrown).message}`;
+    const reason = `cannot send ${request.file}: ${faultFrom(thrown).message}`;
     options.emit({ type: 'packet.dropped', from: client.address, reason });
     return undefined;
   } finally {
     await outlet?.close();
-    // It may wait for a slow disk, to read what nobody wants any more; the client may ask anew meanwhile.
+    // Not awaited: closing can wait for an unneeded read from a slow disk, and the client may retry meanwhile.
     file?.close().catch(() => undefined);
   }
 }
 
-/** A port of its own for a session; strangers who send there are told that it is not theirs. */
+/** Opens a session's own port. Packets from other endpoints get an "unknown transfer" error. */
 async function openOutlet({ network, at }: Shared, session: Session): Promise<Outlet> {
   const { client } = session;
   const socket: UdpSocket = await network.openUdp({
@@ -214,7 +215,7 @@ async function openOutlet({ network, at }: Shared, session: Session): Promise<Ou
   return { socket, close: () => socket.close() };
 }
 
-/** The socket of the service, which stays open. */
+/** Wraps the service socket, which stays open when the session ends. */
 const outletOf = (socket: UdpSocket): Outlet => ({ socket, close: async () => undefined });
 
 function servedEvent(client: Endpoint, name: string, end: TransferEnd): Parameters<Emit>[0] {

@@ -22,7 +22,7 @@ const packet: fc.Arbitrary<TftpPacket> = fc.oneof(
 );
 
 describe('the TFTP codec', () => {
-  it('gives back what it was given', () => {
+  it('round-trips packets', () => {
     fc.assert(
       fc.property(packet, (one) => {
         expect(decodeTftp(encodeTftp(one))).toEqual(one);
@@ -30,7 +30,7 @@ describe('the TFTP codec', () => {
     );
   });
 
-  it('answers any bytes with a packet or a reason', () => {
+  it('returns a packet or a reason for any bytes', () => {
     const likely = fc
       .tuple(fc.integer({ min: 0, max: 7 }), fc.uint8Array({ maxLength: 300 }))
       .map(([code, rest]) => Uint8Array.of(0, code, ...rest));
@@ -43,7 +43,7 @@ describe('the TFTP codec', () => {
     );
   });
 
-  it('reads the size probe of OVMF', () => {
+  it('decodes OVMF’s size probe', () => {
     const bytes =
       '000174616c6f732d616d6436342e656669006f63746574007473697a65003000626c6b73697a6500313436380077696e646f7773697a65003400';
     expect(decodeTftp(bytesOfHex(bytes))).toEqual({
@@ -58,12 +58,12 @@ describe('the TFTP codec', () => {
     });
   });
 
-  it('reads mode and option names in any case', () => {
+  it('treats mode and option names as case-insensitive', () => {
     const bytes = Buffer.from('\0\u0001a\0OCTET\0BlkSize\u00001024\0');
     expect(decodeTftp(bytes)).toMatchObject({ mode: 'octet', options: new Map([['blksize', '1024']]) });
   });
 
-  it('refuses a request whose mode is cut off', () => {
+  it('rejects a request with a truncated mode', () => {
     expect(decodeTftp(Buffer.from('\0\u0001file\0octet')).kind).toBe('malformed');
   });
 });

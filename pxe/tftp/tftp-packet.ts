@@ -26,13 +26,13 @@ export type TftpPacket =
   | { readonly kind: 'error'; readonly code: number; readonly message: string }
   | { readonly kind: 'optionAck'; readonly options: TftpOptions };
 
-/** Option names in lower case, in the order of the wire; of a name that stands twice the first counts. */
+/** Options by lower-case name, in wire order. For duplicate names the first wins. */
 export type TftpOptions = ReadonlyMap<string, string>;
 
 export interface ReadRequest {
   readonly kind: 'read';
   readonly file: string;
-  /** Lower case; `octet` is the only one that leaves the bytes alone. */
+  /** Lower case. Only `octet` transfers bytes unchanged. */
   readonly mode: string;
   readonly options: TftpOptions;
 }

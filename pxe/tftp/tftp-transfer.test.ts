@@ -8,7 +8,7 @@ import type { TftpPacket } from './tftp-packet.ts';
 import { createOutbox, TftpTransfer, type TransferEnd } from './tftp-transfer.ts';
 
 describe('TftpTransfer', () => {
-  it('brings every byte to a client that loses packets in both directions', async () => {
+  it('delivers every byte despite packet loss in both directions', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.record({
@@ -38,44 +38,44 @@ describe('TftpTransfer', () => {
     expect(await run.end).toMatchObject({ outcome: 'complete', sentBytes: content.length, resentBlocks: 0 });
   });
 
-  it('takes the ERROR that follows a size probe for what it is', async () => {
+  it('treats an ERROR after the OACK as a size probe', async () => {
     const run = await start(new Uint8Array(1000), { tsize: '0' });
     expect(run.sent).toEqual([{ kind: 'optionAck', options: new Map([['tsize', '1000']]) }]);
     run.transfer.onPacket({ kind: 'error', code: 8, message: 'User aborted the transfer' });
     expect(await run.end).toMatchObject({ outcome: 'probe', sentBytes: 0 });
   });
 
-  it('says how much had arrived when the client breaks off', async () => {
+  it('reports the bytes sent when the client aborts', async () => {
     const run = await start(new Uint8Array(2000), {});
     run.transfer.onPacket({ kind: 'ack', block: 1 });
     run.transfer.onPacket({ kind: 'error', code: 3, message: 'disk full' });
     expect(await run.end).toMatchObject({
       outcome: 'aborted',
       sentBytes: 512,
-      reason: 'client said error 3 disk full',
+      reason: 'client sent error 3 disk full',
     });
   });
 
-  it('sends again more and more slowly, and gives a silent client up', async () => {
+  it('retransmits with backoff, then times out', async () => {
     const run = await start(new Uint8Array(2000), { blksize: '512' });
     const sentAfter: number[] = [];
     for (let second = 1; second <= 40; second += 1) {
       await run.clock.advance(seconds(1));
       sentAfter.push(run.sent.length);
     }
-    // After 1 s, then half as much again each time, then every 8 s, until half a minute is over.
+    // After 1 s, then 1.5 times longer each time, then every 8 s, until 30 s have passed.
     expect([0, 1, 2, 4, 5, 9, 15, 39].map((second) => sentAfter[second])).toEqual([2, 2, 3, 3, 4, 5, 6, 7]);
     expect(await run.end).toMatchObject({ outcome: 'timed-out', sentBytes: 0, resentBlocks: 0 });
   });
 
-  it('sends two blocks to one who asks without options and is not heard again: it may be somebody else’s address', async () => {
+  it('sends only two blocks for an unconfirmed request without options, which may be spoofed', async () => {
     const run = await start(new Uint8Array(2000), {});
     for (let second = 1; second <= 40; second += 1) await run.clock.advance(seconds(1));
     expect(run.sent).toHaveLength(2);
     expect(await run.end).toMatchObject({ outcome: 'timed-out' });
   });
 
-  it('waits for about as long as answers have taken, once it knows', async () => {
+  it('adapts the timeout to the measured round trip', async () => {
     const run = await start(new Uint8Array(4000), {});
     for (const block of [1, 2, 3]) {
       await run.clock.advance(millis(10));
@@ -87,7 +87,7 @@ describe('TftpTransfer', () => {
     expect(run.sent).toHaveLength(5);
   });
 
-  it('waits as long as a client that names its time-out asked', async () => {
+  it('uses the timeout that the client requested', async () => {
     const run = await start(new Uint8Array(4000), { timeout: '3' });
     await run.clock.advance(millis(10));
     run.transfer.onPacket({ kind: 'ack', block: 0 });
@@ -98,20 +98,20 @@ describe('TftpTransfer', () => {
     expect(run.sent).toHaveLength(3);
   });
 
-  it('never answers a repeated ACK with a second copy of the block', async () => {
+  it('does not resend a block for a duplicate ACK', async () => {
     const run = await start(new Uint8Array(2000), {});
     run.transfer.onPacket({ kind: 'ack', block: 1 });
     run.transfer.onPacket({ kind: 'ack', block: 1 });
     expect(run.sent.filter((packet) => packet.kind === 'data' && packet.block === 2)).toHaveLength(1);
   });
 
-  it('tells the client when the file became shorter', async () => {
+  it('sends an error when the file is truncated', async () => {
     const run = await start(new Uint8Array(2000), {}, () => false, 4000);
     expect(await run.end).toMatchObject({ outcome: 'failed' });
     expect(run.sent.at(-1)).toMatchObject({ kind: 'error', message: 'cannot read the file' });
   });
 
-  it('ends when the server does', async () => {
+  it('aborts when the server closes', async () => {
     const run = await start(new Uint8Array(2000), {});
     run.stop.abort();
     expect(await run.end).toMatchObject({ outcome: 'aborted', reason: 'the server is closing' });
@@ -152,7 +152,7 @@ async function start(
   const end: Promise<TransferEnd> = transfer.run(stop.signal);
   await settle();
 
-  /** A client after RFC 7440: acknowledges each full window and the last block, and the last good block at a gap. */
+  /** An RFC 7440 client: acknowledges each full window, the last block, and the last good block before a gap. */
   const receive = async (blockSize: number, windowSize: number): Promise<number[]> => {
     const received: number[] = [];
     let expected = 1;

@@ -8,30 +8,31 @@ import { RoundTripTimer } from './round-trip-timer.ts';
 import { opcode, type ReadRequest, type TftpPacket, tftpError } from './tftp-packet.ts';
 import { afterAck, endOfWindow, isComplete, openWindow, sendAgain, type TransferWindow } from './transfer-window.ts';
 
-/** How a transfer ended. `probe`: the client wanted to know the size only, and said so with an ERROR after the OACK. */
+/** The result of a transfer. `probe`: the client only wanted the size, and sent an ERROR after the OACK. */
 export interface TransferEnd {
   readonly outcome: 'complete' | 'probe' | 'aborted' | 'timed-out' | 'failed';
   readonly sentBytes: number;
   readonly reason?: string;
   readonly duration: Millis;
-  /** Blocks that left once more than they had to. */
+  /** The number of retransmitted blocks. */
   readonly resentBlocks: number;
   readonly terms: TransferTerms;
 }
 
-/** A client that says nothing for so long is gone. */
+/** A transfer times out after this long without a packet from the client. */
 const patience = seconds(30);
 /**
- * A request without options is answered by a whole block, twenty times as long, and anybody can send one in the name of
- * somebody else: until the client is heard, so many leave. One that lost them asks again.
+ * Maximum number of blocks sent before the client's first ACK. A request without options is answered with a block
+ * twenty times its size, so spoofed requests could be used for amplification. A client that lost them repeats its
+ * request.
  */
 const mostUnheard = 2;
 const headerBytes = 4;
-/** Blocks that leave with one call; their bytes fit the largest UDP datagram. */
+/** Maximum number of blocks per send call. Together they must fit the largest UDP datagram. */
 const mostSegments = 64;
 const mostSegmentBytes = 65_507;
 
-/** Blocks on their way out. One for all transfers of a server, because sending copies. */
+/** Creates the send buffer. All transfers of a server can share it, because sending copies the data. */
 export const createOutbox = (): Uint8Array => new Uint8Array(mostSegmentBytes);
 
 export interface TransferParts {
@@ -42,9 +43,9 @@ export interface TransferParts {
   readonly outbox: Uint8Array;
   readonly largestBlockBytes?: number | undefined;
   readonly send: (bytes: Uint8Array) => void;
-  /** The client wants the file itself, and not only its size. */
+  /** Called when the client starts downloading, as opposed to probing the size. */
   readonly onBegun?: () => void;
-  /** As `UdpSocket.sendSegments`. */
+  /** See `UdpSocket.sendSegments`. */
   readonly sendSegments: (bytes: Uint8Array, segmentBytes: number) => void;
 }
 
@@ -54,18 +55,18 @@ export class TftpTransfer {
   readonly #terms: TransferTerms;
   readonly #reader: BlockReader;
   readonly #timer: RoundTripTimer;
-  readonly #over = Promise.withResolvers<TransferEnd>();
-  readonly #begun: Millis;
+  readonly #result = Promise.withResolvers<TransferEnd>();
+  readonly #startedAt: Millis;
   #window: TransferWindow;
   #isNegotiating: boolean;
   #isReading = false;
   #isOver = false;
-  /** When the blocks behind the last ACK left. */
-  #leftAt: Millis;
-  #heardAt: Millis;
+  /** When the blocks after the last ACK were sent. */
+  #sentAt: Millis;
+  #lastAckAt: Millis;
   #highest = 0;
   #resentBlocks = 0;
-  #isHeard = false;
+  #hasAck = false;
   deadline: Millis;
 
   constructor(parts: TransferParts) {
@@ -76,55 +77,55 @@ export class TftpTransfer {
     this.#timer = new RoundTripTimer(this.#terms.retransmitAfter, this.#terms.accepted.has('timeout'));
     this.#window = openWindow(file.sizeBytes, this.#terms.blockSize, this.#terms.windowSize);
     this.#isNegotiating = this.#terms.accepted.size > 0;
-    this.#begun = clock.monotonic();
-    this.#leftAt = this.#begun;
-    this.#heardAt = this.#begun;
-    this.deadline = this.#begun;
+    this.#startedAt = clock.monotonic();
+    this.#sentAt = this.#startedAt;
+    this.#lastAckAt = this.#startedAt;
+    this.deadline = this.#startedAt;
   }
 
-  /** Sends until all has arrived, the client breaks off or falls silent, or `stop` aborts. */
+  /** Sends until the transfer completes, the client aborts or times out, or `stop` aborts. */
   async run(stop: AbortSignal): Promise<TransferEnd> {
     const onStop = () => this.#finish('aborted', 'the server is closing');
     if (stop.aborted) onStop();
     stop.addEventListener('abort', onStop, { once: true });
     this.#parts.watch.add(this);
     if (!this.#isNegotiating) this.#parts.onBegun?.();
-    this.#advance(this.#begun);
+    this.#advance(this.#startedAt);
     try {
-      return await this.#over.promise;
+      return await this.#result.promise;
     } finally {
       this.#parts.watch.remove(this);
       stop.removeEventListener('abort', onStop);
     }
   }
 
-  /** What the client of this transfer says. */
+  /** Handles a packet from this transfer's client. */
   onPacket(packet: TftpPacket): void {
     if (this.#isOver) return;
     if (packet.kind === 'ack') {
       this.#onAck(packet.block);
     } else if (packet.kind === 'error') {
       if (this.#isNegotiating) this.#finish('probe');
-      else this.#finish('aborted', `client said error ${packet.code} ${packet.message}`.trimEnd());
+      else this.#finish('aborted', `client sent error ${packet.code} ${packet.message}`.trimEnd());
     }
   }
 
   onDeadline(): void {
     const now = this.#parts.clock.monotonic();
     const asked = this.#terms.retransmitAfter;
-    if (now - this.#heardAt >= Math.max(patience, 3 * asked)) {
-      this.#finish('timed-out', 'the client fell silent');
+    if (now - this.#lastAckAt >= Math.max(patience, 3 * asked)) {
+      this.#finish('timed-out', 'the client timed out');
       return;
     }
-    if (!this.#isHeard && !this.#isNegotiating && this.#resentBlocks >= mostUnheard - 1) {
-      this.deadline = millis(this.#heardAt + Math.max(patience, 3 * asked));
+    if (!this.#hasAck && !this.#isNegotiating && this.#resentBlocks >= mostUnheard - 1) {
+      this.deadline = millis(this.#lastAckAt + Math.max(patience, 3 * asked));
       return;
     }
     this.#timer.onSilence();
     this.#sendAgain(now);
   }
 
-  /** The client asks once more: it has not heard the first answer, and knows sooner than our timer. */
+  /** Resends the first response immediately, because a repeated request shows that it was lost. */
   onRepeatedRequest(): void {
     const isFirst = this.#isNegotiating || (this.#terms.accepted.size === 0 && this.#window.acked === 0);
     if (isFirst && !this.#isOver) this.#sendAgain(this.#parts.clock.monotonic());
@@ -132,7 +133,7 @@ export class TftpTransfer {
 
   #sendAgain(now: Millis): void {
     this.#window = sendAgain(this.#window);
-    this.#leftAt = now;
+    this.#sentAt = now;
     this.#advance(now);
   }
 
@@ -142,24 +143,24 @@ export class TftpTransfer {
     const isFirst = this.#isNegotiating && block === 0;
     const window = this.#isNegotiating ? undefined : afterAck(before, block);
     if (!isFirst && window === undefined) return;
-    this.#heardAt = now;
-    this.#isHeard = true;
+    this.#lastAckAt = now;
+    this.#hasAck = true;
     if (isFirst) {
       this.#isNegotiating = false;
       this.#parts.onBegun?.();
     }
     this.#window = window ?? before;
     if (!isFirst && this.#window.acked === before.acked && this.#window.sent === before.sent) return;
-    if (this.#window.acked > before.resent.to) this.#timer.onAnswer(now - this.#leftAt);
+    if (this.#window.acked > before.resent.to) this.#timer.onAnswer(now - this.#sentAt);
     if (isComplete(this.#window)) {
       this.#finish('complete');
       return;
     }
-    if (this.#window.sent === this.#window.acked) this.#leftAt = now;
+    if (this.#window.sent === this.#window.acked) this.#sentAt = now;
     this.#advance(now);
   }
 
-  /** Sends what may leave now, and sets the time by which an answer has to be here. */
+  /** Sends what the window allows and sets the retransmission deadline. */
   #advance(now: Millis): void {
     this.deadline = millis(now + this.#timer.wait);
     if (this.#isNegotiating) {
@@ -177,7 +178,7 @@ export class TftpTransfer {
     }
   }
 
-  /** Sends blocks behind the last one sent, as many as fit one call and are at hand; gives the last. */
+  /** Sends the next buffered blocks, as many as fit one call. Returns the number of the last one. */
   #sendSome(end: number): number {
     const { outbox } = this.#parts;
     const segmentBytes = headerBytes + this.#terms.blockSize;
@@ -221,11 +222,11 @@ export class TftpTransfer {
     if (this.#isOver) return;
     this.#isOver = true;
     const { clock, file } = this.#parts;
-    this.#over.resolve({
+    this.#result.resolve({
       outcome,
       ...(reason === undefined ? {} : { reason }),
       sentBytes: Math.min(this.#window.acked * this.#terms.blockSize, file.sizeBytes),
-      duration: millis(clock.monotonic() - this.#begun),
+      duration: millis(clock.monotonic() - this.#startedAt),
       resentBlocks: this.#resentBlocks,
       terms: this.#terms,
     });

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { afterAck, endOfWindow, isComplete, openWindow, sendAgain, type TransferWindow } from './transfer-window.ts';
 
-/** A window whose blocks up to `sent` have left. */
+/** A window whose blocks up to `sent` have been sent. */
 const windowAt = (acked: number, sent: number, size = 4): TransferWindow => ({
   ...openWindow(200_000 * 512, 512, size),
   acked,
   sent,
 });
 
-/** The window when all has left that may. */
+/** The window after sending everything that it allows. */
 const full = (window: TransferWindow): TransferWindow => ({ ...window, sent: endOfWindow(window) });
 
-/** The ACKs of these, coming one after the other, that make blocks leave again. */
+/** Applies these ACKs in order and returns those that trigger a retransmission. */
 function answersTo(acks: readonly number[], from: TransferWindow): number[] {
   let window = from;
   return acks.filter((block) => {
@@ -33,50 +33,50 @@ describe('a transfer window', () => {
     expect(openWindow(sizeBytes, 512, 1).blocks).toBe(blocks);
   });
 
-  it('counts on where block numbers wrap to 0', () => {
+  it('continues when block numbers wrap to 0', () => {
     expect(afterAck(windowAt(65_534, 65_538), 2)).toMatchObject({ acked: 65_538, sent: 65_538 });
     expect(afterAck(windowAt(65_534, 65_538), 0)).toMatchObject({ acked: 65_536, sent: 65_536 });
   });
 
-  it('starts again behind an ACK within the window', () => {
+  it('resends from an ACK within the window', () => {
     const window = afterAck(windowAt(8, 12), 10);
     expect(window).toMatchObject({ acked: 10, sent: 10 });
     expect(window && endOfWindow(window)).toBe(14);
   });
 
-  it('ignores an ACK from before the window, and one for blocks that never left', () => {
+  it('ignores ACKs before the window and for unsent blocks', () => {
     expect([afterAck(windowAt(8, 12), 7), afterAck(windowAt(8, 12), 13)]).toEqual([undefined, undefined]);
   });
 
-  it('never answers a repeated ACK in lock-step', () => {
+  it('ignores a duplicate ACK in lock-step mode', () => {
     expect(afterAck(windowAt(8, 9, 1), 8)).toBeUndefined();
   });
 
-  it('answers a gap once, although a client tells it with each block behind the gap', () => {
+  it('resends once for a gap that the client reports repeatedly', () => {
     expect(answersTo([8, 8, 8], windowAt(8, 12))).toEqual([8]);
     expect(answersTo([10, 10, 10], windowAt(8, 14, 6))).toEqual([10]);
   });
 
-  it('answers it again when the block is lost again', () => {
+  it('resends again if the block is lost again', () => {
     expect(answersTo([8, 8, 8, 8], windowAt(8, 12))).toEqual([8, 8]);
   });
 
   it.each([
     ['one copy of each block', 1],
     ['three copies of each block', 3],
-  ])('answers none of the echoes of %s, and the next gap', (_, times) => {
+  ])('ignores duplicate ACKs caused by %s, but resends for the next gap', (_, times) => {
     let window = windowAt(8, 12);
     for (let left = times; left > 0; left -= 1) window = full(sendAgain(window));
     const echoes = Array<number>(4 * times).fill(12);
     expect(answersTo([12, ...echoes, 12], window)).toEqual([12]);
   });
 
-  it('moves on with an echo from within the window, and sends nothing again', () => {
+  it('advances without resending on a duplicate ACK within the window', () => {
     const late = full(sendAgain(windowAt(8, 12)));
     expect(afterAck(late, 11)).toMatchObject({ acked: 11, sent: 12, echoes: 2 });
   });
 
-  it('expects no echo behind the ACK of a block that left later than every copy', () => {
+  it('expects no duplicate ACKs once a block after the resent range is acknowledged', () => {
     const window = full(sendAgain(windowAt(8, 12)));
     expect(answersTo([12, 16, 16], window)).toEqual([16]);
   });

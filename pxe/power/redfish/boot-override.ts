@@ -4,18 +4,18 @@ import { linkIn, type RedfishSystem } from './find-system.ts';
 import type { RedfishCalls, RedfishObject } from './redfish-calls.ts';
 
 /**
- * What controllers want to be told for one boot from the network. Each row is tried until the controller, asked again, has it: some say
- * yes and keep nothing (bmc-toolbox/bmclib#459).
+ * Variants of the one-time boot override that different BMCs need. Each is tried until a read confirms it, because some
+ * BMCs accept the request without applying it (bmc-toolbox/bmclib#459).
  */
 const forms: readonly { readonly why: string; readonly boot: (now: RedfishObject) => RedfishObject }[] = [
   {
-    why: 'Supermicro goes back to Legacy when the mode is left out (DMTF/Redfishtool#106)',
+    why: 'Supermicro reverts to Legacy if the mode is omitted (DMTF/Redfishtool#106)',
     boot: ({ BootSourceOverrideMode: mode }) => (mode === undefined ? {} : { BootSourceOverrideMode: mode }),
   },
-  { why: 'HPE DL160 Gen10 refuses whatever it was not asked for (bmc-toolbox/bmclib#318)', boot: () => ({}) },
+  { why: 'HPE DL160 Gen10 rejects additional properties (bmc-toolbox/bmclib#318)', boot: () => ({}) },
 ];
 
-/** Sets the next boot of a system. Fault `pxe/power-refused` when no form of the wish is kept. */
+/** Sets a one-time network boot. Fault `pxe/power-refused` if the BMC applies none of the variants. */
 export async function overrideBoot(
   calls: RedfishCalls,
   { path, content }: RedfishSystem,
@@ -24,8 +24,8 @@ export async function overrideBoot(
 ): Promise<void> {
   const now = bootOf(content);
   const target = targetOf(now);
-  const what = 'set the next boot to the network';
-  // AMI keeps what is to come in an object beside the one that tells what is (DMTF/Redfish-Tacklebox#144).
+  const what = 'set a one-time network boot';
+  // AMI keeps pending settings in a separate settings object (DMTF/Redfish-Tacklebox#144).
   const settings = (content['@Redfish.Settings'] as { SettingsObject?: unknown } | undefined)?.SettingsObject;
   const future = linkIn(settings);
   const hasFuture =
@@ -43,12 +43,12 @@ export async function overrideBoot(
     );
     if (failure === undefined && kept === target && enabled !== 'Disabled') return;
   }
-  throw failure ?? powerRefused({ by, what, why: 'it said yes, and has kept nothing' });
+  throw failure ?? powerRefused({ by, what, why: 'the BMC accepted the request but did not apply it' });
 }
 
 const bootOf = (content: RedfishObject) => (content['Boot'] ?? {}) as RedfishObject;
 
-/** Firmware that boots by HTTP alone offers no PXE. */
+/** Picks the boot target. Firmware that only supports HTTP boot does not list PXE. */
 function targetOf(boot: RedfishObject): string {
   const allowed = boot['BootSourceOverrideTarget@Redfish.AllowableValues'];
   const isHttpOnly = Array.isArray(allowed) && !allowed.includes('Pxe') && allowed.includes('UefiHttp');

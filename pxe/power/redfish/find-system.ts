@@ -8,7 +8,7 @@ export interface RedfishSystem {
 }
 
 /**
- * The ComputerSystem of a machine: the one with its UUID, or the only one there is, unless that says that it is another. Fault
+ * Finds a machine's ComputerSystem: the one with its UUID, or else the only one, unless its UUID contradicts. Fault
  * `pxe/power-system-unclear`.
  */
 export async function findSystem(
@@ -24,7 +24,7 @@ export async function findSystem(
   const told = ({ content: { UUID: own } }: RedfishSystem) => (typeof own === 'string' ? own.toLowerCase() : '');
   const same = systems.find((one) => uuid !== undefined && isSameUuid(told(one), uuid));
   const [only, ...others] = systems;
-  // A board without a UUID of its own says nothing against it.
+  // A missing or placeholder UUID does not rule out a match.
   const isPossible = uuid === undefined || only === undefined || !isTellingUuid(told(only)) || !isTellingUuid(uuid);
   const found = same ?? (others.length === 0 && isPossible ? only : undefined);
   if (found === undefined) throw systemUnclear({ by, uuid, uuids: systems.map(told) });

@@ -10,15 +10,18 @@ export interface RedfishPlace {
   /** See `PinnedCall`. */
   readonly certificate: string | undefined;
   readonly login: PowerLogin;
-  /** For people. */
+  /** Names the BMC in messages. */
   readonly by: string;
 }
 
-/** The three requests that Redfish needs (DMTF DSP0266), with basic authentication, which every service has. */
+/**
+ * The three Redfish requests that are needed (DMTF DSP0266). They use basic authentication, which every service
+ * supports.
+ */
 export interface RedfishCalls {
   get(path: string, signal: AbortSignal): Promise<RedfishObject>;
   post(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
-  /** Changes some properties of an object as it was read right before. */
+  /** Patches a resource, conditional on the ETag read just before. */
   patch(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
 }
 
@@ -39,7 +42,7 @@ export function redfishCalls(place: RedfishPlace, askPinned: AskPinned): Redfish
   const read = async (path: string, signal: AbortSignal) => {
     const answer = await send({ method: 'GET' }, path, signal);
     const content = answer.status === 200 ? objectIn(answer.text) : undefined;
-    if (content === undefined) throw powerRefused({ by, what: `tell ${path}`, why: reasonIn(answer) });
+    if (content === undefined) throw powerRefused({ by, what: `return ${path}`, why: reasonIn(answer) });
     return { content, etag: answer.headers['etag'] ?? content['@odata.etag'] };
   };
   return {
@@ -56,7 +59,7 @@ export function redfishCalls(place: RedfishPlace, askPinned: AskPinned): Redfish
         if (isWell(answer)) return;
         if (answer.status !== 412 && answer.status !== 428) break;
       }
-      throw powerRefused({ by, what, why: answer === undefined ? 'no answer' : reasonIn(answer) });
+      throw powerRefused({ by, what, why: answer === undefined ? 'no response' : reasonIn(answer) });
     },
   };
 }
@@ -64,8 +67,8 @@ export function redfishCalls(place: RedfishPlace, askPinned: AskPinned): Redfish
 type Headers = Readonly<Record<string, string>>;
 
 /**
- * AMI's service, on boards of Lenovo, Gigabyte and ASRock, refuses a change without If-Match (stmcginnis/gofish#171); others take the
- * tag only without the W/ that they tell it with.
+ * The If-Match headers to try. AMI's service, on Lenovo, Gigabyte and ASRock boards, rejects a change without one
+ * (stmcginnis/gofish#171). Others accept the ETag only without the W/ prefix that they send it with.
  */
 const matchesOf = (etag: unknown): readonly Headers[] =>
   typeof etag !== 'string' ? [{}] : [...new Set([etag, etag.replace(/^W\//, '')])].map((tag) => ({ 'if-match': tag }));
@@ -81,10 +84,10 @@ function objectIn(text: string): RedfishObject | undefined {
   }
 }
 
-/** What went wrong, in the controller's own words where it has some. */
+/** Describes an error response, with the BMC's message if there is one. */
 function reasonIn({ status, text }: HttpAnswer): string {
   const { error } = (objectIn(text) ?? {}) as { error?: { message?: unknown; '@Message.ExtendedInfo'?: unknown } };
   const [first] = [error?.['@Message.ExtendedInfo']].flat() as readonly ({ Message?: unknown } | undefined)[];
   const said = first?.Message ?? error?.message;
-  return `status ${status}${typeof said === 'string' ? `, ${said.slice(0, 300)}` : ''}`;
+  return `HTTP ${status}${typeof said === 'string' ? `, ${said.slice(0, 300)}` : ''}`;
 }

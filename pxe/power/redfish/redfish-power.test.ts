@@ -10,7 +10,7 @@ interface Board {
   readonly onPatch?: (call: PinnedCall, boot: Record<string, unknown>) => number;
 }
 
-/** One system that does as it is told, unless the board says otherwise. */
+/** A fake BMC with one system. It applies requests unless the board's options override that. */
 function board({ documents = {}, onPatch }: Board = {}) {
   const sent: string[] = [];
   const boot: Record<string, unknown> = { BootSourceOverrideMode: 'UEFI', BootSourceOverrideEnabled: 'Disabled' };
@@ -43,7 +43,7 @@ function board({ documents = {}, onPatch }: Board = {}) {
 }
 
 describe('redfishPower', () => {
-  it('sends only resets that the controller takes, wherever it lists them', async () => {
+  it('sends only reset types that the BMC allows, wherever it lists them', async () => {
     const { power, sent } = board();
     await power().on(signal);
     await power().off('gently', signal);
@@ -60,7 +60,7 @@ describe('redfishPower', () => {
     await expect(other.power().off('hard', signal)).rejects.toMatchObject({ code: 'pxe/power-cannot' });
   });
 
-  it('switches nothing when the controller has another machine, in either byte order of its UUID', async () => {
+  it('takes no action when the BMC manages another machine, in either UUID byte order', async () => {
     const { power, sent } = board();
     await power('44454c4c-5100-1030-8052-b4c04f4e3732').on(signal);
     expect(sent).toHaveLength(1);
@@ -70,7 +70,7 @@ describe('redfishPower', () => {
     expect(sent).toHaveLength(1);
   });
 
-  it('finds its machine among those of a chassis', async () => {
+  it('finds its system in a multi-node chassis', async () => {
     const { power } = board({
       documents: {
         '/redfish/v1/Systems': { Members: [{ '@odata.id': '/s/1' }, { '@odata.id': '/s/2' }] },
@@ -81,7 +81,7 @@ describe('redfishPower', () => {
     expect(await power('4c4c4544-0051-3010-8052-b4c04f4e3733').status(signal)).toBe('off');
   });
 
-  it('sets the next boot, with the tag that a controller wants before it changes anything', async () => {
+  it('sets the boot override with the ETag that the BMC requires', async () => {
     const tags: unknown[] = [];
     const { power, sent } = board({
       onPatch({ headers, body }, boot) {
@@ -98,9 +98,9 @@ describe('redfishPower', () => {
     );
   });
 
-  it('does not believe a yes: what is not kept is asked for in the next form, and then said', async () => {
+  it('verifies the override, tries the next variant and reports a failure', async () => {
     const { power, sent } = board({ onPatch: () => 200 });
-    await expect(power().bootFromNetworkOnce(signal)).rejects.toThrow(/said yes, and has kept nothing/);
+    await expect(power().bootFromNetworkOnce(signal)).rejects.toThrow(/accepted the request but did not apply it/);
     expect(sent.map((one) => one.includes('BootSourceOverrideMode'))).toEqual([true, false]);
   });
 });

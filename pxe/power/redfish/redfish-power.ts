@@ -6,11 +6,14 @@ import { findSystem, type RedfishSystem } from './find-system.ts';
 import { type RedfishCalls, type RedfishPlace, redfishCalls } from './redfish-calls.ts';
 
 export interface RedfishOptions extends RedfishPlace {
-  /** Of the machine, as far as it is known. */
+  /** The machine's UUID, if known. */
   readonly uuid: string | undefined;
 }
 
-/** The power of a machine by Redfish (DMTF DSP0266, ComputerSystem). It is found anew for each call: boards are exchanged. */
+/**
+ * Controls a machine's power over Redfish (DMTF DSP0266, ComputerSystem). The system is looked up for each call,
+ * because boards get replaced.
+ */
 export function redfishPower(options: RedfishOptions, askPinned: AskPinned): MachinePower {
   const { by } = options;
   const calls = redfishCalls(options, askPinned);
@@ -28,21 +31,21 @@ export function redfishPower(options: RedfishOptions, askPinned: AskPinned): Mac
     async status(signal) {
       const { content } = await system(signal);
       const state = states.get(String(content['PowerState']));
-      if (state === undefined) throw powerCannot({ by, what: 'tell whether it is on' });
+      if (state === undefined) throw powerCannot({ by, what: 'report the power state' });
       return state;
     },
-    on: (signal) => reset(['On', 'ForceOn'], 'switch it on', signal),
+    on: (signal) => reset(['On', 'ForceOn'], 'power on the machine', signal),
     off: (how, signal) =>
       how === 'gently'
-        ? reset(['GracefulShutdown', 'ForceOff'], 'shut it down', signal)
-        : reset(['ForceOff'], 'switch it off', signal),
+        ? reset(['GracefulShutdown', 'ForceOff'], 'shut down the machine', signal)
+        : reset(['ForceOff'], 'power off the machine', signal),
     async identify(isOn, signal) {
       const { path, content } = await system(signal);
       const wish =
         'LocationIndicatorActive' in content
           ? { LocationIndicatorActive: isOn }
           : { IndicatorLED: isOn ? 'Blinking' : 'Off' };
-      await calls.patch(path, wish, 'let its lamp blink', signal);
+      await calls.patch(path, wish, 'set the identify LED', signal);
     },
     bootFromNetworkOnce: async (signal) => overrideBoot(calls, await system(signal), by, signal),
   };
@@ -65,7 +68,7 @@ interface ResetAction {
 const actionOf = ({ Actions: actions }: RedfishSystem['content']): ResetAction =>
   (actions as Readonly<Record<string, ResetAction>> | undefined)?.['#ComputerSystem.Reset'] ?? {};
 
-/** The kinds of reset that it takes, from wherever it tells them; `undefined` when it does not. */
+/** Reads the allowed reset types from the action or its ActionInfo. `undefined` if the BMC does not list them. */
 async function allowedResets(
   action: ResetAction,
   calls: Pick<RedfishCalls, 'get'>,
