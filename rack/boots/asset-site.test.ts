@@ -31,19 +31,19 @@ beforeEach(async () => {
   await files.writeAtomically(`/cache/sha256/${sha256}`, text, 0o644);
 });
 
-describe('what a rack boots from, in the cache', () => {
-  it('is read as pinned, the kernel command line without the end of its line', async () => {
+describe('a rack’s cached boot assets', () => {
+  it('are read as pinned, with the command line trimmed', async () => {
     expect(await pinnedCommandLines(assets(), files)).toEqual({ amd64: text.trim() });
     expect(await pinnedUkis(assets(), files)).toEqual({ amd64: `/cache/sha256/${sha256}` });
   });
 
-  it('lets a rack boot without the text, since the UKI has it too, and not without the UKI', async () => {
+  it('require the UKI but not the command line file', async () => {
     await files.writeAtomically(lockPath, '{"lockVersion":1,"assets":{}}', 0o644);
     expect(await pinnedCommandLines(assets(), files)).toEqual({});
     await expect(pinnedUkis(assets(), files)).rejects.toMatchObject({ code: 'pxe/asset-missing' });
   });
 
-  it('refuses a command line of the right length that is another one', async () => {
+  it('reject a modified command line of the same length', async () => {
     await files.writeAtomically(`/cache/sha256/${sha256}`, text.replace('metal', 'mettl'), 0o644);
     await expect(pinnedCommandLines(assets(), files)).rejects.toMatchObject({ code: 'pxe/asset-changed' });
   });

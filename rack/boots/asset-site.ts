@@ -16,24 +16,24 @@ import { renderSchematic, type Schematic, schematicId } from '../../talos/index.
 
 export interface RackAssets {
   readonly site: AssetSite;
-  /** What the factory has to know before it can build; absent for a schematic that is known by its id alone. */
+  /** The schematic to register with the factory. Absent if the rack file only gives its ID. */
   readonly schematicText: string | undefined;
 }
 
 export interface RackAssetsOptions {
   readonly spec: Pick<RackSpec, 'talos' | 'boot'>;
-  /** Folder of the rack file: the lock is beside it. */
+  /** The rack file's directory, which also holds the lock file. */
   readonly directory: string;
   readonly cache: AssetCache;
-  /** PEM that UKIs must be signed with. */
+  /** The PEM certificate that UKIs must be signed with. */
   readonly certificate?: string | undefined;
 }
 
 const architectures = ['amd64', 'arm64'] as const;
 
-/** What a rack boots from, as the Image Factory names it, and where it is pinned and kept. */
+/** Derives a rack's Image Factory assets from its spec, with the lock file and cache locations. */
 export function rackAssets({ spec: { talos, boot }, directory, cache, certificate }: RackAssetsOptions): RackAssets {
-  // Keys that the rack file leaves out are left out of the schematic, too.
+  // Keys omitted in the rack file are also omitted from the schematic.
   const schematic = typeof talos.schematic === 'string' ? talos.schematic : ((talos.schematic ?? {}) as Schematic);
   const { factory = publicFactory } = talos;
   return {
@@ -52,8 +52,8 @@ export function rackAssets({ spec: { talos, boot }, directory, cache, certificat
 }
 
 /**
- * The UKIs in the cache, each read whole and compared with its pin: nobody is asked, so it works without a network. Faults
- * `pxe/asset-missing`, `pxe/asset-changed`, `pxe/lock-broken`.
+ * Returns the cached UKIs after verifying each against its pin. Works offline. Faults `pxe/asset-missing`,
+ * `pxe/asset-changed`, `pxe/lock-broken`.
  */
 export async function pinnedUkis({ site }: RackAssets, files: Pick<Files, 'readText' | 'open'>): Promise<Ukis> {
   const lock = await readLock(files, site.lockPath);
@@ -65,8 +65,8 @@ export async function pinnedUkis({ site }: RackAssets, files: Pick<Files, 'readT
 }
 
 /**
- * The kernel command lines that are pinned and in the cache: for machines that get kernel and initrd apart, the factory's own
- * word on how this version is started. Fault `pxe/asset-changed`, `pxe/lock-broken`.
+ * Returns the factory's pinned and cached kernel command lines, for machines that load kernel and initrd separately.
+ * Faults `pxe/asset-changed`, `pxe/lock-broken`.
  */
 export async function pinnedCommandLines(
   { site }: RackAssets,
@@ -74,7 +74,7 @@ export async function pinnedCommandLines(
 ): Promise<CommandLines> {
   const found: [string, string][] = [];
   for (const { asset, locked, isCached } of await listAssets(site, files)) {
-    // The UKI has one of its own, so that a lost text keeps nobody from booting.
+    // The UKI embeds a command line, so a missing file does not prevent booting.
     if (asset.kind !== 'command-line' || !isCached) continue;
     const text = await files.readText(await site.cache.verify(asset.key, locked));
     if (text !== undefined && text.trim() !== '') found.push([asset.architecture, text.trim()]);

@@ -7,10 +7,10 @@ import { entriesOf, reasonToHold } from '../machines/choosing/resolve-machines.t
 import { describeConflict } from '../machines/describe-conflict.ts';
 
 /**
- * What a machine that asks for a boot file is to boot. Closed by default: a machine that the rack file does not mean,
- * or means twice, is held. A machine whose install is confirmed boots its disk; one that is only half installed is
- * given Talos again, which goes on from the disk when it finds itself there. A stranger that a class of the rack file may
- * still choose is given Talos too, which writes nothing by itself: only then is known what it is.
+ * Determines what a machine should boot. Denies by default: a machine that matches no rack file entry, or several, is
+ * held. A machine with a confirmed install boots from disk. A partly installed one gets Talos again, which continues
+ * from the disk if it finds itself there. An unknown machine that a class may still select also gets Talos, which
+ * writes nothing by itself, so that its hardware can be inspected.
  */
 export function bootIntent(
   machine: Machine,
@@ -31,6 +31,6 @@ export function bootIntent(
   return { kind: isInstalled(entry.name) ? 'local-disk' : 'boot', machine: entry.name };
 }
 
-/** Nothing is known of it that speaks against it, and no class of the rack file may mean it. */
+/** Whether a machine has no identity conflict and can match no class in the rack file. */
 const isUnclaimed = (machine: Machine, spec: RackSpec) =>
   describeConflict(machine) === undefined && classOfMachine(machine, spec).kind === 'none';

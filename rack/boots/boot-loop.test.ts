@@ -26,7 +26,7 @@ describe('guardBootLoop', () => {
   const boot = async (after: Millis) => {
     await ports.clock.sleep(after);
     guard.noteAsked('cp-1', mac);
-    // What firmware does while nobody answers.
+    // Firmware retransmits while it gets no offer.
     for (const wait of [4, 8, 16, 32]) {
       await ports.clock.sleep(seconds(wait));
       guard.noteAsked('cp-1', mac);
@@ -41,20 +41,20 @@ describe('guardBootLoop', () => {
     await start();
   });
 
-  it('freezes a machine at its third network boot within half an hour of its install, and says so once', async () => {
+  it('freezes a machine on its third network boot within 30 minutes of its install and reports it once', async () => {
     await boot(minutes(2));
     await boot(minutes(2));
     expect([guard.reasonFrozen('cp-1'), events]).toEqual([undefined, []]);
     await boot(minutes(2));
     await boot(minutes(2));
     expect(guard.reasonFrozen('cp-1')).toMatch(
-      /asked the network for a boot file 3 times.*does not boot its disk.*rackwright node release cp-1 RACKFILE --reason WHY$/,
+      /requested a network boot 3 times.*not booting from disk.*rackwright node release cp-1 RACKFILE --reason WHY$/,
     );
     expect(events).toMatchObject([{ type: 'machine.held', mac }]);
     expect(guard.reasonFrozen('cp-2')).toBeUndefined();
   });
 
-  it('counts on over a restart, and remembers who is frozen', async () => {
+  it('keeps the count and the frozen state across restarts', async () => {
     await boot(minutes(2));
     await start();
     await boot(minutes(2));
@@ -65,7 +65,7 @@ describe('guardBootLoop', () => {
     expect(guard.reasonFrozen('cp-1')).toBeDefined();
   });
 
-  it('lets machines boot that do so rarely, or long after their install, or were never installed', async () => {
+  it('ignores rare boots, late boots and machines that were never installed', async () => {
     await boot(minutes(10));
     await boot(minutes(14));
     await boot(minutes(10));
@@ -78,7 +78,7 @@ describe('guardBootLoop', () => {
     expect([guard.reasonFrozen('cp-1'), guard.reasonFrozen('new-1'), events]).toEqual([undefined, undefined, []]);
   });
 
-  it('keeps it frozen when a removed machine of its name is released', async () => {
+  it('keeps a machine frozen when a removed machine of the same name is released', async () => {
     for (let at = 0; at < 3; at++) await boot(minutes(2));
     const journal = await open();
     await journal.append({ type: 'machine.released', machine: 'cp-1', reason: 'wiped', macs: ['3c:ec:ef:00:00:09'] });
@@ -86,7 +86,7 @@ describe('guardBootLoop', () => {
     expect(guard.reasonFrozen('cp-1')).toBeDefined();
   });
 
-  it('does not freeze the machine that gets the name of one that was frozen and removed', async () => {
+  it('does not freeze a machine that reuses the name of a frozen and removed one', async () => {
     for (let at = 0; at < 3; at++) await boot(minutes(2));
     const journal = await open();
     await journal.append({ type: 'machine.removed', machine: 'cp-1', macs: [mac] });
@@ -94,10 +94,10 @@ describe('guardBootLoop', () => {
     expect(guard.reasonFrozen('cp-1')).toBeUndefined();
   });
 
-  it('lets a released machine go, and freezes it again when it has learnt nothing', async () => {
+  it('unfreezes a released machine and freezes it again if the loop continues', async () => {
     for (let at = 0; at < 3; at++) await boot(minutes(2));
     const journal = await open();
-    await journal.append({ type: 'machine.released', machine: 'cp-1', reason: 'boot order mended' });
+    await journal.append({ type: 'machine.released', machine: 'cp-1', reason: 'boot order fixed' });
     await start();
     await boot(minutes(2));
     await boot(minutes(2));

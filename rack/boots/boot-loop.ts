@@ -4,23 +4,26 @@ import type { MacAddress } from '../../core/values/mac-address.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 
-/** How long after its install a machine is not expected to ask the network for something to boot. */
+/** How long after its install a machine's network boots are counted. */
 const watchSpan: Millis = minutes(30);
-/** With so many network boots in that time it does not boot its disk. */
+/** This many network boots in that period mean that it is not booting from disk. */
 const tooMany = 3;
-/** Firmware repeats its question for about a minute (EDK2: after 4, 8, 16 and 32 seconds): that is one boot. */
+/**
+ * Requests within this period count as one boot. Firmware retransmits for about a minute (EDK2: after 4, 8, 16 and 32
+ * s).
+ */
 const bootSpan: Millis = seconds(75);
 
 export interface BootLoopGuard {
-  /** Why a machine is frozen, in words; `undefined` when it is not. */
+  /** Why a machine is frozen, or `undefined` if it is not. */
   reasonFrozen(machine: string): string | undefined;
-  /** An installed machine asked for a boot file. The third time freezes it. */
+  /** Records a boot request from an installed machine. The third boot freezes it. */
   noteAsked(machine: string, mac: MacAddress): void;
 }
 
 /**
- * Watches for machines that are installed and never get there: each time they ask the network again, they did not boot
- * their disk. Such a machine is frozen, which is remembered, until an operator has looked at it.
+ * Detects boot loops: installed machines that keep requesting a network boot instead of booting from disk. Such a
+ * machine is frozen, persistently, until an operator releases it.
  */
 export function guardBootLoop({
   memory,
@@ -33,7 +36,7 @@ export function guardBootLoop({
 }): BootLoopGuard {
   const lastBoot = new Map<string, Millis>();
   const frozen = new Map(memory.frozenMachines());
-  /** Noted, and not yet remembered. */
+  /** Boots that are counted but not yet journaled. */
   const pending = new Map<string, number>();
 
   return {
@@ -49,13 +52,13 @@ export function guardBootLoop({
       lastBoot.set(machine, now);
       const count = since.count + (pending.get(machine) ?? 0) + 1;
       pending.set(machine, (pending.get(machine) ?? 0) + 1);
-      // What a journal that cannot be written means is said where the next step wants to write it.
+      // Ignore a journal failure here; the next step that writes the journal reports it.
       const noted = memory.keepNetworkBoot(machine, mac).catch(() => undefined);
       void noted.then(() => pending.set(machine, (pending.get(machine) ?? 1) - 1));
       if (count < tooMany || frozen.has(machine)) return;
       const reason =
-        `${machine} is installed and has asked the network for a boot file ${count} times within half an hour: ` +
-        `it does not boot its disk. It gets no answer until it is released: rackwright node release ${machine} RACKFILE --reason WHY`;
+        `${machine} is installed but requested a network boot ${count} times within 30 minutes: ` +
+        `it is not booting from disk. Its requests are ignored until it is released: rackwright node release ${machine} RACKFILE --reason WHY`;
       frozen.set(machine, reason);
       emit({ type: 'machine.held', mac, reason });
       void memory.freeze(machine, reason).catch(() => undefined);

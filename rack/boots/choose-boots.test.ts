@@ -44,19 +44,19 @@ async function boots(
   return { choose, clock, journal };
 }
 
-describe('what a machine of the rack boots', () => {
+describe('the boot intent of a machine', () => {
   it.each([
     ['is not installed', undefined, 'boot'],
     ['is installed', { macs: `${other} ${mac}` }, 'local-disk'],
-    ['was installed by a version that remembered one card', { mac }, 'local-disk'],
+    ['was installed by a version that recorded only one MAC address', { mac }, 'local-disk'],
     ['was found installed', {}, 'local-disk'],
-    ['has the name of one that was installed', { macs: other }, 'boot'],
+    ['reuses the name of an installed machine', { macs: other }, 'boot'],
   ])('when it %s', async (_, memory, kind) => {
     const { choose } = await boots(memory);
     expect(choose.intent(mac, undefined).kind).toBe(kind);
   });
 
-  it('is nothing for one that was removed while it was silent, whatever its entry says, until it is released', async () => {
+  it('is hold for a machine that was removed while unreachable, until it is released', async () => {
     const { choose, journal } = await boots(undefined);
     await journal.append({ type: 'machine.removed', machine: 'cp-9', macs: [mac] });
     expect(choose.intent(mac, undefined)).toMatchObject({
@@ -68,7 +68,7 @@ describe('what a machine of the rack boots', () => {
     expect(choose.intent(mac, undefined).kind).toBe('boot');
   });
 
-  it('stays its disk, however often somebody asks in its name while it answers', async () => {
+  it('stays local-disk despite spoofed requests while the machine is reachable', async () => {
     const { choose, clock } = await boots({ macs: mac }, undefined, {
       kind: 'talos',
       observation: {
@@ -85,7 +85,7 @@ describe('what a machine of the rack boots', () => {
     expect(choose.intent(mac, undefined).kind).toBe('local-disk');
   });
 
-  it('is nothing for a stranger, unless and only while strangers are welcome', async () => {
+  it('is hold for an unknown machine except during discovery', async () => {
     expect((await boots(undefined)).choose.intent(stranger, undefined).kind).toBe('hold');
     const { choose, clock } = await boots(undefined, minutes(10));
     expect(choose.intent(stranger, undefined)).toEqual({ kind: 'boot' });

@@ -21,20 +21,20 @@ export interface ChooseBootsOptions {
   readonly journal: Journal;
   readonly clock: Clock;
   readonly emit: Emit;
-  /** For how long machines that nobody named are given Talos, too. */
+  /** How long machines that are not in the rack file may also boot Talos. */
   readonly discoverFor: Millis | undefined;
 }
 
 export interface ChooseBoots {
-  /** What a machine is to boot now. */
+  /** What a machine should boot now. */
   intent(mac: MacAddress, uuid: string | undefined): BootIntent;
-  /** Told each boot request. */
+  /** Call for each boot request. */
   seen(mac: MacAddress, uuid: string | undefined): void;
 }
 
 /**
- * What each machine of a rack is to boot, from what is known of it, what the journal remembers (it is installed; it may
- * boot from the network once more; it boots in circles) and whether strangers are welcome. Give every event to `note`.
+ * Determines each machine's boot intent from the inventory, the journal (installed, one-time network boot, boot loop)
+ * and whether discovery is open. Pass every event to `note`.
  */
 export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots; note: (event: Event) => void } {
   const { spec, watch, journal, clock, emit, discoverFor } = options;
@@ -46,11 +46,13 @@ export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots;
   const usual = (mac: MacAddress, uuid: string | undefined): BootIntent => {
     const rack = watch.rack();
     const known: Machine = machineWithMac(rack, mac) ?? { id: machineIdOf(mac), macs: [mac] };
-    // Whoever asks for something to boot does not run, and what he tells is as good as what others told in his name.
+    // A machine that requests a boot is not running Talos, and its UUID is only a claim, like any made with its MAC
+    // address.
     const { talos: _, ...silent } = known;
     const asking = { ...silent, claimed: [...(known.claimed ?? []), ...(uuid === undefined ? [] : [uuid])] };
     const machine = entriesOf(asking, spec).length > 0 ? asking : known;
-    // Another machine under an old name is not installed. Which one it was is not known of what was found installed.
+    // A different machine under an old name is not installed. For a machine that was found installed, no MACs are
+    // recorded.
     const isInstalled = (name: string) => {
       const { isConfirmed, macs } = memory.installOf(name);
       return isConfirmed && (macs.length === 0 || machine.macs.some((one) => macs.includes(one)));
@@ -74,13 +76,13 @@ export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots;
         return reason === undefined ? intent : { kind: 'hold', machine: intent.machine, reason };
       },
       seen(mac, uuid) {
-        // Somebody else asks in the name of a machine that answers: it did boot its disk.
+        // A reachable machine has booted from disk, so this request is spoofed.
         if (machineWithMac(watch.rack(), mac)?.talos !== undefined) return;
         const intent = usual(mac, uuid);
         if (intent.kind === 'local-disk') guard.noteAsked(intent.machine, mac);
       },
     },
-    // What could not be written is asked for again by the machine's next boot; the journal says so by itself.
+    // If the write fails, the machine's next boot repeats the request, and the journal reports the failure itself.
     note: (event) => void once.note(event, machineAt).catch(() => undefined),
   };
 }

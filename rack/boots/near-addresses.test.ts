@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { nearAddresses } from './near-addresses.ts';
 
-it('answers into networks that are served, and to relays that the rack file names', () => {
+it('allows replies to served subnets and to relays in the rack file', () => {
   const spec = {
     network: { interface: 'eth1', subnet: '10.0.0.0/24' },
     boot: {

@@ -2,7 +2,7 @@ import type { NetworkInterface } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../core/values/ipv4.ts';
 
-/** Whether an address is that of a relay or a machine which we answer: a host of a network that we serve, or named in the rack file. */
+/** Returns a test for allowed DHCP reply destinations: hosts in a served subnet, and relays listed in the rack file. */
 export function nearAddresses(
   { network, boot }: Pick<RackSpec, 'network' | 'boot'>,
   interfaces: readonly NetworkInterface[],

@@ -11,23 +11,23 @@ import { withheldAddresses } from './withheld-addresses.ts';
 
 export interface OpenDhcpOptions {
   readonly spec: RackSpec;
-  /** The lease file is kept there. */
+  /** Holds the lease file. */
   readonly stateDirectory: string;
-  /** Ours on the interface of the rack. */
+  /** This host's address on the provisioning interface. */
   readonly serverAddress: string;
   readonly network: Network;
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
   readonly emit: Emit;
-  /** As it is known now: who is a machine of the rack file finds an address, also when others have used up the pool. */
+  /** The current inventory. Machines in the rack file get an address even if other clients have exhausted the pool. */
   readonly rack: () => Rack;
 }
 
 /**
- * Who gives addresses, as the rack file says. In full mode every machine with a MAC address in the rack file keeps the
- * address that it will have when it is installed; in firmware mode all addresses are of the pool, since another server's are
- * not ours to give. Faults: `pxe/other-dhcp-server`, `pxe/lease-file-broken`, `platform/*`.
+ * Sets up the rack file's DHCP mode. In full mode, each machine with a MAC address in the rack file gets its final
+ * address as a reservation. In firmware mode all addresses come from the pool, because the final ones belong to the
+ * other server. Faults: `pxe/other-dhcp-server`, `pxe/lease-file-broken`, `platform/*`.
  */
 export async function openDhcp(
   options: OpenDhcpOptions,
@@ -39,7 +39,7 @@ export async function openDhcp(
   const leaseTime = minutes(boot.leaseMinutes);
   const shared = {
     nameservers: net.nameservers,
-    // DHCP carries addresses here, and no names.
+    // The DHCP option carries only IP addresses, not hostnames.
     timeServers: net.timeServers.filter((one) => parseIpv4(one) !== undefined),
     excluded: withheldAddresses(spec),
     leaseTime,

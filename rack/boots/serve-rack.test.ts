@@ -17,7 +17,7 @@ import { serveRack } from './serve-rack.ts';
 const everybody = { address: '255.255.255.255', port: 67 };
 const nobody = { address: '0.0.0.0', port: 68 };
 const config = 'apiVersion: v1alpha1\nkind: KmsgLogConfig\nname: lab\nurl: udp://10.0.0.2:5514\n';
-/** Node-1 of the example, and a machine that no rack file has. */
+/** node-1 of the example, and a machine that is not in the rack file. */
 const known = Uint8Array.of(0x52, 0x54, 0, 0, 0, 1);
 const stranger = Uint8Array.of(2, 0, 0, 0, 0, 9);
 
@@ -73,7 +73,7 @@ async function offered(chaddr: Uint8Array, userClass?: string): Promise<string |
   return sent === undefined ? undefined : packetOf(sent.bytes).file;
 }
 
-/** The script, for whoever has the address of the fake network's requests. */
+/** Downloads the iPXE script from the fake network's default client address. */
 async function script(chaddr: Uint8Array): Promise<string> {
   const taken = withOptions(packetOf(ovmfPxeRequest), { 50: Uint8Array.of(10, 0, 0, 9), 60: undefined });
   network.deliver(encodeDhcp({ ...taken, chaddr }), nobody, everybody);
@@ -81,13 +81,13 @@ async function script(chaddr: Uint8Array): Promise<string> {
   return Buffer.concat(await Array.fromAsync(body as AsyncIterable<Uint8Array>)).toString();
 }
 
-describe('what a rack file says of the boot', () => {
-  it('is the way of its machines, and the way of the rack for all others', async () => {
+describe('the rack file’s boot settings', () => {
+  it('use a machine’s own boot method, or else the rack’s', async () => {
     await serve({ through: 'uefi-http' }, { boot: { through: 'ipxe' } });
     expect([await offered(known), await offered(stranger)]).toEqual(['snponly.efi', undefined]);
   });
 
-  it('is a maintenance config at a URL for one of its machines', async () => {
+  it('serve a maintenance config URL to a listed machine', async () => {
     await serve({ maintenanceConfig: [{ inline: config }] });
     await offered(known, 'iPXE');
     const [, path = ''] = /talos\.config=http:\/\/10\.0\.0\.2:8080(\S+)/.exec(await script(known)) ?? [];
@@ -95,7 +95,7 @@ describe('what a rack file says of the boot', () => {
     expect([status, Buffer.from((body ?? []) as Uint8Array).toString()]).toEqual([200, config]);
   });
 
-  it('is no config for a stranger who is let in', async () => {
+  it('serve no config to an admitted unknown machine', async () => {
     await serve({ maintenanceConfig: [{ inline: config }] });
     expect(await offered(stranger, 'iPXE')).toContain('talos-amd64.ipxe');
     expect(await script(stranger)).not.toContain('talos.config');

@@ -17,7 +17,7 @@ import { openDhcp } from './open-dhcp.ts';
 
 const interfaceMissing = defineFault<{ name: string; there: readonly string[] }>('installer/interface-missing', {
   kind: 'operator',
-  title: ({ name, there }) => `There is no network interface ${name}; there are ${there.join(', ')}`,
+  title: ({ name, there }) => `Network interface ${name} does not exist (available: ${there.join(', ')})`,
   state: () => 'Nothing was started.',
   remedy: () => 'Correct network.interface in the rack file.',
 });
@@ -26,16 +26,17 @@ const interfaceWithoutAddress = defineFault<{ name: string; subnet: string; has:
   'installer/interface-without-address',
   {
     kind: 'operator',
-    title: ({ name, subnet, has }) => `${name} has no address in ${subnet}; it has ${has.join(', ') || 'none'}`,
+    title: ({ name, subnet, has }) =>
+      `${name} has no address in ${subnet} (its addresses: ${has.join(', ') || 'none'})`,
     state: () => 'Nothing was started.',
     remedy: ({ name, subnet }) =>
-      `Give ${name} an address in ${subnet}, or correct network.interface or network.subnet.`,
+      `Assign ${name} an address in ${subnet}, or correct network.interface or network.subnet.`,
   },
 );
 
 export interface RackService {
   readonly spec: RackSpec;
-  /** Folder of the rack file. */
+  /** The rack file's directory. */
   readonly directory: string;
   readonly stateDirectory: string;
   readonly cache: AssetCache;
@@ -46,15 +47,15 @@ export interface RackService {
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
-  /** For how long machines that nobody named are given Talos, too. */
+  /** How long machines that are not in the rack file may also boot Talos. */
   readonly discoverFor?: Millis | undefined;
-  /** Interfaces that are served although they are wireless or have the default route, beside those of the rack file. */
+  /** Interfaces to serve even if they are wireless or have the default route, in addition to those in the rack file. */
   readonly allowInterfaces?: readonly string[] | undefined;
 }
 
 /**
- * Answers the machines of the rack file on its interface, and gives them addresses where the rack file says so. Faults: the
- * interface, `platform/*`, `pxe/*`.
+ * Starts the boot server for a rack, including the DHCP server if the rack file enables it. Faults:
+ * `installer/interface-*`, `platform/*`, `pxe/*`.
  */
 export async function serveRack(options: RackService): Promise<{ close(): Promise<void> }> {
   const { spec, directory, watch, journal, cache, discoverFor, allowInterfaces = [], ...ports } = options;
@@ -120,7 +121,7 @@ function ukisOf({ boot: { uki } }: RackSpec, directory: string): Ukis {
   };
 }
 
-/** Of an interface that is served beside the one of the rack. */
+/** The first IPv4 address of an additional boot interface. */
 function firstAddress(name: string, network: Network): string {
   const [first] = interfaceNamed(name, network).ipv4;
   if (first === undefined) throw interfaceWithoutAddress({ name, subnet: 'any subnet', has: [] });
@@ -134,7 +135,7 @@ function interfaceNamed(name: string, network: Network): NetworkInterface {
   return found;
 }
 
-/** The address of this computer in the network of the rack. */
+/** This host's address in the rack's subnet. */
 function addressIn({ interface: name, subnet }: RackSpec['network'], network: Network): string {
   const found = interfaceNamed(name, network);
   const range = parseIpv4Subnet(subnet);

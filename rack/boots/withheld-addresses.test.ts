@@ -10,11 +10,11 @@ const withheld = (dhcp: 'full' | 'firmware') =>
   } as unknown as RackSpec);
 
 describe('withheldAddresses', () => {
-  it('gives out neither the VIP nor a management controller, and reserves what machines have', () => {
+  it('excludes the VIP and BMC addresses, but not reserved machine addresses', () => {
     expect(withheld('full')).toEqual(['10.0.0.10', '10.0.0.111']);
   });
 
-  it('gives out none of a machine where nothing is reserved', () => {
+  it('excludes machine addresses when there are no reservations', () => {
     expect(withheld('firmware')).toEqual(['10.0.0.10', '10.0.0.11', '10.0.0.111', '10.0.0.12']);
   });
 });

@@ -1,8 +1,8 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
 /**
- * Addresses that no pool gives out, also where it covers them: the VIP, those of management controllers, and beside another
- * server those of all machines, since nothing is reserved there and one that is off does not answer a probe.
+ * Addresses that are never leased, even if a pool covers them: the VIP and the BMC addresses. In firmware mode also all
+ * machine addresses, because there are no reservations and a machine that is off does not answer a probe.
  */
 export const withheldAddresses = ({
   boot,

@@ -14,7 +14,7 @@ const hook = (when: Hook['when']): Hook => ({ name: when, when, program: ['x'], 
 const all = (['before-run', 'before-machine', 'after-machine', 'after-run'] as const).map(hook);
 const never = new AbortController().signal;
 
-/** Empties and boots two machines, of which `isDone` are as they should be; what was done and asked, in its order. */
+/** Drains and boots two machines, skipping those in `isDone`. Returns the steps and hook calls in order. */
 async function run(answer: (about: string) => GateAnswer, isDone: readonly string[] = [], overrides = new Map()) {
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
@@ -51,7 +51,7 @@ async function run(answer: (about: string) => GateAnswer, isDone: readonly strin
 }
 
 describe('hooks', () => {
-  it('are asked around the run and around each machine, and the next machine waits for them', async () => {
+  it('run around the run and each machine, and block the next machine', async () => {
     const { did, failed } = await run(() => pass);
     expect(failed).toEqual([]);
     expect(did).toEqual([
@@ -62,17 +62,17 @@ describe('hooks', () => {
     ]);
   });
 
-  it('are not asked about machines that are as they should be', async () => {
+  it('are skipped for machines that need no change', async () => {
     expect((await run(() => pass, ['a'])).did.filter((one) => one.endsWith(' a'))).toEqual([]);
   });
 
-  it('may ask for patience, and say no when they had it for so long', async () => {
+  it('fail when they stay not ready beyond their timeout', async () => {
     const { did, failed } = await run((about) => (about === 'after-machine a' ? wait('alarms are red') : pass));
     expect(failed).toEqual([['hook-after-machine/a', 'rack/hook-not-ready']]);
     expect(did).not.toContain('drain/b');
   });
 
-  it('are overridden with a reason, which the journal keeps', async () => {
+  it('can be overridden with a reason, which is journaled', async () => {
     const overrides = new Map([['hook-before-run', 'the ticket system is down']]);
     const { failed, journal } = await run(
       (about) => (about === 'before-run run' ? wait('no ticket') : pass),

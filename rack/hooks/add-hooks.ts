@@ -4,23 +4,24 @@ import { done, type Plan, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
+import { plural } from '../../core/values/plural.ts';
 import { beforeMachines, isBeginning } from '../control/before-machines.ts';
 
 const notReady = defineFault<{ hook: string; reason: string; span: number }>('rack/hook-not-ready', {
   kind: 'operator',
   exitCode: 6,
-  title: ({ reason, span }) => `For ${span} minutes ${reason}`,
-  state: () => 'Nothing that comes after it was started.',
+  title: ({ reason, span }) => `Timed out after ${plural(span, 'minute')}: ${reason}`,
+  state: () => 'No later step was started.',
   remedy: ({ hook }) =>
-    `Run the same command again when it is; or go on against it with --override hook-${hook}=REASON.`,
+    `Run the command again when the hook is ready, or override it with --override hook-${hook}=REASON.`,
 });
 
-/** Asks one hook once, about a machine or about the run. */
+/** Calls one hook once, for a machine or for the run. */
 export type AskHook = (hook: Hook, machine: string | undefined, signal: AbortSignal) => Promise<GateAnswer>;
 
 /**
- * The same plan with these hooks in it. Around the run they are its first and last steps; before a machine they are gates of whatever
- * begins it; behind a machine they are steps for which all wait that come after it.
+ * Adds hooks to a plan. `before-run` and `after-run` hooks become its first and last steps. `before-machine` hooks
+ * become gates on a machine's first steps. `after-machine` hooks become steps that all later steps wait for.
  */
 export function addHooks(
   plan: Plan,
@@ -44,7 +45,7 @@ export function addHooks(
       return isOther ? behind.map((hook) => idOf(hook, machine)) : [id];
     });
     const machine = lasts.get(step.id);
-    // Nobody is asked about a machine that this run has not touched.
+    // Skip the hook for a machine that this run has not changed.
     const isTouched = () => machine !== undefined && begun.has(machine);
     return [
       { ...step, after: after.length === 0 ? first.map(({ id }) => id) : after },
@@ -59,7 +60,7 @@ export function addHooks(
 
 const idOf = ({ name }: Hook, machine?: string) => `hook-${name}${machine === undefined ? '' : `/${machine}`}`;
 
-/** Done when the hook has agreed in this run. */
+/** A step that is done once the hook has passed in this run. */
 function hookStep(
   hook: Hook,
   gate: Gate,
@@ -69,26 +70,28 @@ function hookStep(
   let hasAgreed = false;
   return {
     id: idOf(hook, about?.machine),
-    title: `The hook ${hook.name} agrees${about === undefined ? '' : ` to ${about.machine}`}`,
+    title: `Run hook ${hook.name}${about === undefined ? '' : ` for ${about.machine}`}`,
     ...(about === undefined ? {} : { machine: about.machine, isHarmless: true }),
     after,
     timeout: minutes(hook.minutes),
     gates: [gate],
-    check: async () => (hasAgreed || about?.isTouched() === false ? done : todo('is asked')),
+    check: async () => (hasAgreed || about?.isTouched() === false ? done : todo('has not run yet')),
     async apply() {
       hasAgreed = true;
     },
   };
 }
 
-/** The steps with which a machine is done: no other one of the same machine comes after them. */
+/** Each machine's final steps: those that no other step of the same machine depends on. */
 const lastSteps = (plan: Plan): Plan =>
   plan.filter(
     (step) =>
       isBeginning(step) && !plan.some(({ machine, after }) => machine === step.machine && after.includes(step.id)),
   );
 
-/** Who is not ready for longer than it may be says no. The step behind the gate has another time. */
+/**
+ * A gate that fails if the hook stays not ready beyond its timeout. That is separate from the guarded step's timeout.
+ */
 function patientGate(
   { name, minutes: span }: Hook,
   ask: (signal: AbortSignal) => Promise<GateAnswer>,
@@ -97,7 +100,7 @@ function patientGate(
   let since: Millis | undefined;
   return {
     id: `hook-${name}`,
-    title: `The hook ${name} agrees`,
+    title: `Run hook ${name}`,
     async check(_found, signal) {
       since ??= clock.monotonic();
       const answer = await ask(signal);

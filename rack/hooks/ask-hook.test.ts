@@ -17,16 +17,19 @@ const ask = (more: Partial<Hook>) =>
     { directory: '/', signal },
   );
 
-describe('a hook that is a program', () => {
+describe('a program hook', () => {
   it.each([
     ['exit 0', { kind: 'pass' }],
-    ['echo not before six; exit 75', { kind: 'wait', reason: 'the hook ops is not ready: not before six' }],
-    ['cat; exit 1', { kind: 'stop', fault: { message: `The hook ops says no: ${JSON.stringify(question)}` } }],
+    ['echo not before six; exit 75', { kind: 'wait', reason: 'hook ops is not ready: not before six' }],
+    [
+      'cat; exit 1',
+      { kind: 'stop', fault: { message: `Hook ops rejected the operation: ${JSON.stringify(question)}` } },
+    ],
   ])('%s', async (script, answer) => {
     expect(await ask({ program: ['sh', '-c', script] })).toMatchObject(answer);
   });
 
-  it('says no when it is not there', async () => {
+  it('rejects the operation when the program is missing', async () => {
     expect(await ask({ program: ['/no/such/program'] })).toMatchObject({
       kind: 'stop',
       fault: { message: expect.stringContaining('ENOENT') as string },
@@ -34,7 +37,7 @@ describe('a hook that is a program', () => {
   });
 });
 
-describe('a hook that is an address', () => {
+describe('an HTTP hook', () => {
   const server = createServer((request, response) => {
     void text(request).then((body) => {
       response.statusCode = Number(request.url?.slice(1));
@@ -43,11 +46,11 @@ describe('a hook that is an address', () => {
   });
   afterEach(() => server.close());
 
-  it('answers by its status, and says why', async () => {
+  it('maps the status code to a result and reports the body', async () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const at = (status: number) => ask({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}` });
     expect(await at(204)).toEqual({ kind: 'pass' });
-    expect(await at(503)).toMatchObject({ kind: 'wait', reason: 'the hook ops is not ready: cp-1 is busy' });
+    expect(await at(503)).toMatchObject({ kind: 'wait', reason: 'hook ops is not ready: cp-1 is busy' });
     expect(await at(403)).toMatchObject({ kind: 'stop', fault: { code: 'rack/hook-refused' } });
   });
 });

@@ -7,20 +7,20 @@ import { type Millis, seconds } from '../../core/values/millis.ts';
 const refused = defineFault<{ hook: string; says: string }>('rack/hook-refused', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ hook, says }) => `The hook ${hook} says no: ${says}`,
-  state: () => 'Nothing that comes after it was started.',
+  title: ({ hook, says }) => `Hook ${hook} rejected the operation: ${says}`,
+  state: () => 'No later step was started.',
   remedy: ({ hook }) =>
-    `Do what it asks for, and run the same command again; or go on against it with --override hook-${hook}=REASON.`,
+    `Resolve what the hook reports and run the command again, or override it with --override hook-${hook}=REASON.`,
 });
 
-/** What a hook is told, as JSON: on standard input, or as the body of the request. */
+/** The JSON payload of a hook, sent on standard input or as the request body. */
 export interface HookQuestion {
   readonly hook: string;
   readonly when: Hook['when'];
   readonly rack: string;
-  /** Of this run: the same in all questions, and in the silence of alerts. */
+  /** The run ID. It is the same in all hook calls and in the Alertmanager silence. */
   readonly run: string;
-  /** The machine that is or was changed; absent around the run. */
+  /** The machine that is being or was changed. Absent for `before-run` and `after-run`. */
   readonly machine?: string;
 }
 
@@ -29,14 +29,17 @@ export interface HookPorts {
   readonly openHttp: OpenHttp;
 }
 
-/** For one answer. */
+/** Timeout for one call. */
 const patience: Millis = seconds(60);
-/** Exit code of a program that asks for patience: EX_TEMPFAIL of sysexits.h. */
+/** The exit code for "not ready yet": EX_TEMPFAIL in sysexits.h. */
 const notYet = 75;
 const notYetStatus: ReadonlySet<number> = new Set([423, 425, 429, 503]);
 const mostWords = 200;
 
-/** Asks once. Exit code 0 or a status of 2xx lets it go on; 75, or 423, 425, 429 and 503, means not yet; everything else is a no. */
+/**
+ * Calls a hook once. Exit code 0 or a 2xx status passes. Exit code 75 or status 423, 425, 429 or 503 means not ready
+ * yet. Anything else rejects the operation.
+ */
 export async function askHook(
   { name, program = [], url }: Hook,
   question: HookQuestion,
@@ -53,16 +56,16 @@ export async function askHook(
     return notYetStatus.has(answer.status) ? waitFor(name, says) : stop(refused({ hook: name, says }));
   }
   const { exitCode, output } = await runProgram({ argv: program, directory, input: body }, inTime);
-  const says = wordsOf(output) ?? `exit code ${exitCode ?? 'of a signal'}`;
+  const says = wordsOf(output) ?? (exitCode === undefined ? 'killed by a signal' : `exit code ${exitCode}`);
   if (exitCode === 0) return pass;
   return exitCode === notYet ? waitFor(name, says) : stop(refused({ hook: name, says }));
 }
 
 const waitFor = (name: string, says: string): GateAnswer => ({
-  ...{ kind: 'wait', reason: `the hook ${name} is not ready: ${says}`, isPatient: true },
+  ...{ kind: 'wait', reason: `hook ${name} is not ready: ${says}`, isPatient: true },
 });
 
-/** The last line is the sentence that people see. */
+/** The last line of the output is shown to the operator. */
 const wordsOf = (text: string): string | undefined =>
   text.trim().split('\n').at(-1)?.trim().slice(0, mostWords) || undefined;
 

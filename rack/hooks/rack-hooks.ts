@@ -3,7 +3,7 @@ import type { OpenRack } from '../run/open-rack.ts';
 import { addHooks } from './add-hooks.ts';
 import { askHook } from './ask-hook.ts';
 
-/** The same plan with the hooks of the rack file in it. */
+/** Adds the rack file's hooks to a plan. */
 export function withHooks(plan: Plan, { options, ports, run }: Pick<OpenRack, 'options' | 'ports' | 'run'>): Plan {
   const { rackFile, directory } = options;
   const { name: rack, hooks = [] } = rackFile.spec;

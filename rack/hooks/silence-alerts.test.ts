@@ -7,7 +7,7 @@ import { silenceAlerts } from './silence-alerts.ts';
 
 const alerts = { alertmanager: 'http://alerts.example:9093/', matchers: { cluster: 'lab' } };
 
-/** An Alertmanager, and what it was asked. */
+/** A fake Alertmanager and the requests that it received. */
 async function silence(status = 200) {
   const clock = new VirtualClock();
   const calls: HttpDownloadCall[] = [];
@@ -27,7 +27,7 @@ async function silence(status = 200) {
   return { clock, calls, told, end, bodies };
 }
 
-it('silences alerts for as long as the run lives, and not much longer', async () => {
+it('keeps a short silence renewed for the duration of the run', async () => {
   const { clock, calls, end, bodies } = await silence();
   const begun = clock.now().getTime();
   await clock.sleep(minutes(5));
@@ -44,7 +44,7 @@ it('silences alerts for as long as the run lives, and not much longer', async ()
   expect(calls.at(-1)).toEqual({ method: 'DELETE', url: 'http://alerts.example:9093/api/v2/silence/s-1' });
 });
 
-it('goes on without an Alertmanager, and says so', async () => {
+it('warns and continues when Alertmanager is unreachable', async () => {
   const { told, end } = await silence(500);
   expect(told).toMatchObject([
     { type: 'plan.doubted', reason: expect.stringMatching(/^Alerts are not silenced/) as string },

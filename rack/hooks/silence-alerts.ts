@@ -4,14 +4,14 @@ import type { Clock, HttpDownload, OpenHttp } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 
-/** A silence ends by itself so long after its run was killed. */
+/** A silence expires this long after its run is killed. */
 const span: Millis = minutes(5);
 const renewEvery: Millis = minutes(2);
 const patience: Millis = seconds(10);
 
 export interface SilenceAlerts {
   readonly spec: Pick<RackSpec, 'name' | 'alerts'>;
-  /** Of the run. */
+  /** The run ID. */
   readonly run: string;
   readonly openHttp: OpenHttp;
   readonly clock: Pick<Clock, 'now' | 'sleep'>;
@@ -19,8 +19,9 @@ export interface SilenceAlerts {
 }
 
 /**
- * Alerts are silent until the returned function has resolved. The silence is short and renewed, so that it dies with its run. An Alertmanager that
- * does not answer holds nobody up: it is told, and asked again. API v2 of Alertmanager: a silence is changed by its id and its old start.
+ * Silences alerts until the returned function resolves. The silence is short and renewed periodically, so it expires if
+ * the run is killed. An unreachable Alertmanager causes a warning and a retry, but never blocks the run. In API v2,
+ * updating a silence requires its ID and original start time.
  */
 export async function silenceAlerts({ spec, run, openHttp, clock, emit }: SilenceAlerts): Promise<() => Promise<void>> {
   const { name: rack, alerts } = spec;
@@ -31,7 +32,7 @@ export async function silenceAlerts({ spec, run, openHttp, clock, emit }: Silenc
   const call = async (what: Parameters<OpenHttp>[0]): Promise<string> => {
     const answer = await openHttp(what, AbortSignal.timeout(patience));
     const text = await textOf(answer);
-    if (answer.status !== 200) throw new Error(`it answers ${answer.status}: ${text.slice(0, 200)}`);
+    if (answer.status !== 200) throw new Error(`Alertmanager returned HTTP ${answer.status}: ${text.slice(0, 200)}`);
     return text;
   };
   const renew = async () => {
@@ -66,7 +67,7 @@ export async function silenceAlerts({ spec, run, openHttp, clock, emit }: Silenc
   return async () => {
     ended.abort();
     await renewing;
-    // It ends by itself soon.
+    // Ignore a failure: the silence expires soon anyway.
     if (id !== undefined) await call({ method: 'DELETE', url: `${base}/silence/${id}` }).catch(() => undefined);
   };
 }

@@ -7,14 +7,15 @@ import { decideMenuKey, menuKeys, parseBootMenu, type WantedSystem } from '../..
 const notPicked = defineFault<{ name: string; version: string; why: string }>('rack/entry-not-picked', {
   kind: 'operator',
   exitCode: 7,
-  title: ({ name, version, why }) => `Talos ${version} could not be picked in the boot menu of ${name}: ${why}`,
-  state: () => 'No entry was chosen, and nothing on its disk was changed. It may be off.',
-  remedy: ({ name }) => `Switch it off and on, pick the entry at its console, then run rackwright rollback ${name}.`,
+  title: ({ name, version, why }) => `Cannot select Talos ${version} in the boot menu of ${name}: ${why}`,
+  state: () => 'No entry was selected, and the disk is unchanged. The machine may be powered off.',
+  remedy: ({ name }) =>
+    `Power-cycle the machine, select the entry on its console, then run rackwright rollback ${name}.`,
 });
 
-/** Its power supply empties meanwhile, and its controller sends what it has kept of earlier boots. */
+/** Delay before power-on, while the power supply discharges and the BMC replays console output from earlier boots. */
 const rest: Millis = seconds(10);
-/** Firmware of a large server needs up to ten minutes. */
+/** The firmware of a large server can take ten minutes. */
 const menuWithin: Millis = minutes(15);
 const mostCharacters = 65_536;
 
@@ -25,7 +26,9 @@ export interface MenuBoot {
   readonly clock: Pick<Clock, 'sleep'>;
 }
 
-/** Switches a machine on that is off, and picks a system in its boot menu, over its serial console. Fault `rack/entry-not-picked`. */
+/**
+ * Powers on a machine that is off and selects a boot menu entry over its serial console. Fault `rack/entry-not-picked`.
+ */
 export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, stop: AbortSignal): Promise<void> {
   const [decided, over] = [new AbortController(), new AbortController()];
   const signal = AbortSignal.any([stop, decided.signal]);
@@ -34,7 +37,7 @@ export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, sto
     text: '',
     pressedAt: 0,
     key: '',
-    why: 'its serial console showed no menu that takes keys',
+    why: 'the serial console showed no interactive boot menu',
   };
   const giveUp = (why: string) => {
     seen.why = why;
@@ -44,11 +47,11 @@ export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, sto
     if (!seen.isOn || signal.aborted) return;
     seen.text = (seen.text + text).slice(-mostCharacters);
     const menu = parseBootMenu(seen.text);
-    // One key is under way at a time.
+    // Send one key at a time, and wait for the selection to move.
     if (menu === undefined || menu.selected === seen.pressedAt) return;
     seen.pressedAt = menu.selected;
     seen.key = decideMenuKey(menu, wanted) ?? '';
-    if (seen.key === '') giveUp(`it shows ${[...menu.rows.values()].join('; ')}`);
+    if (seen.key === '') giveUp(`the menu shows ${[...menu.rows.values()].join('; ')}`);
     else press(seen.key);
     if (seen.key === menuKeys.boot) decided.abort();
   };
@@ -61,7 +64,7 @@ export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, sto
     if (seen.isOn) await power.on(stop);
     await clock.sleep(menuWithin, signal);
     if (seen.key !== menuKeys.boot) throw notPicked({ name, version: wanted.version, why: seen.why });
-    // The last key is still on its way.
+    // Keep the console open until the last key has arrived.
     await clock.sleep(seconds(5), stop);
   } finally {
     over.abort();

@@ -5,13 +5,13 @@ import type { MachinePower } from '../../pxe/index.ts';
 const nobodySwitches = defineFault<{ name: string }>('rack/nobody-switches', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ name }) => `Nobody is known who could switch ${name}`,
-  state: () => 'Nothing was switched.',
+  title: ({ name }) => `No power control is configured for ${name}`,
+  state: () => 'No power action was taken.',
   remedy: ({ name }) =>
-    `Name bmc or power of ${name} in the rack file; a bmc wants a user and a password, too: rackwright power login.`,
+    `Set bmc or power for ${name} in the rack file. A BMC also needs credentials: rackwright power login.`,
 });
 
-/** Who switches a machine. Fault `rack/nobody-switches`. */
+/** Returns a machine's power control, or throws fault `rack/nobody-switches`. */
 export function ensureSwitched({ name }: Pick<MachineSpec, 'name'>, power: MachinePower | undefined): MachinePower {
   if (power === undefined) throw nobodySwitches({ name });
   return power;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { keepPowerLogin, readPowerLogins } from './power-logins.ts';
 
-it('logins are sealed: one for all, and others by machine beside it', async () => {
+it('stores a default login and per-machine logins encrypted', async () => {
   const files = new MemoryFiles();
   const place = { stateDirectory: '/state', identityPath: '/age.key' };
   const keep = (user: string, password: string, ...machines: string[]) =>

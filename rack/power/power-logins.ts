@@ -2,7 +2,7 @@ import type { Files } from '../../core/ports.ts';
 import type { PowerLogin } from '../../pxe/index.ts';
 import { readSealed, type SealedPlace, writeSealed } from '../memory/sealed/sealed-file.ts';
 
-/** Who may switch machines: one login for all, and others by name of the machine. */
+/** BMC credentials: a default, and overrides by machine name. */
 export interface PowerLogins {
   readonly all?: PowerLogin;
   readonly machines: Readonly<Record<string, PowerLogin>>;
@@ -18,7 +18,9 @@ const sealedIn = ({ stateDirectory, identityPath }: LoginPlace): SealedPlace => 
   identityPath,
 });
 
-/** Those that were sealed for a rack; none when nobody has. Faults as of the sealed keys of the cluster. */
+/**
+ * Reads a rack's encrypted BMC credentials; empty if none are stored. Faults are as for the encrypted cluster secrets.
+ */
 export async function readPowerLogins(
   place: LoginPlace,
   files: Pick<Files, 'mode' | 'readText'>,
@@ -26,7 +28,7 @@ export async function readPowerLogins(
   return ((await readSealed(sealedIn(place), files)) as PowerLogins | undefined) ?? { machines: {} };
 }
 
-/** Seals a login for these machines, or for all that have none of their own, beside what is there. Gives where it is. */
+/** Adds encrypted credentials for these machines, or as the default if `machines` is empty. Returns the file's path. */
 export async function keepPowerLogin(
   place: LoginPlace,
   { login, machines }: { readonly login: PowerLogin; readonly machines: readonly string[] },

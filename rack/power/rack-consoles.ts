@@ -4,20 +4,20 @@ import { millis, seconds } from '../../core/values/millis.ts';
 import type { FollowConsole, MachinePower } from '../../pxe/index.ts';
 import { ConsoleCertificates } from '../../talos/index.ts';
 
-/** A serial line is slower than the network: what was just answered there may still be on its way here. */
+/** Serial output lags behind the network, so a certificate that the API already presents may not be printed yet. */
 const lag = seconds(10);
 const lookEvery = millis(500);
-/** Few: some controllers lock a user who was refused too often. */
+/** Kept low, because some BMCs lock an account after repeated failures. */
 const tries = 3;
 const betweenTries = seconds(10);
 
-/** The serial consoles of machines that wait for their config, read through their management controllers. */
+/** The serial consoles of machines in maintenance mode, read through their BMCs. */
 export interface RackConsoles {
-  /** From now on, until `close`. */
+  /** Reads a machine's console until `close`. */
   follow(entry: Pick<MachineSpec, 'name'>, power: MachinePower): void;
   /**
-   * The certificate that a machine has named on its console: this one, if it was among them, else the newest. `undefined` when it has named
-   * none that we have read.
+   * Returns the certificate fingerprint that a machine printed on its console: `shown` if it was among them, otherwise
+   * the newest. `undefined` if none was read.
    */
   certificateOf(name: string, shown: string, signal: AbortSignal): Promise<string | undefined>;
   close(): Promise<void>;
@@ -27,7 +27,9 @@ export function rackConsoles(clock: Pick<Clock, 'sleep' | 'monotonic'>): RackCon
   const ended = new AbortController();
   const consoles = new Map<string, ConsoleCertificates>();
   const following: Promise<void>[] = [];
-  /** Not every controller shows one, and then a person compares. One that did and was cut off is asked again. */
+  /**
+   * Reconnects when a working console drops. Not every BMC has one; the operator then compares fingerprints manually.
+   */
   const read = async (console: ConsoleCertificates, followConsole: FollowConsole) => {
     for (let left = tries; left > 0 && !ended.signal.aborted; left -= 1) {
       const onText = (text: string) => {

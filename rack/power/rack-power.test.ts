@@ -18,7 +18,7 @@ let asked: string[];
 let ran: string[];
 const ports = () => ({
   files,
-  network: { interfaces: () => [], openUdp: () => Promise.reject(new Error('nobody is woken here')) },
+  network: { interfaces: () => [], openUdp: () => Promise.reject(new Error('no Wake-on-LAN in this test')) },
   askPinned: async ({ url, headers }: PinnedCall) => {
     asked.push(`${url} ${Buffer.from(headers?.['authorization']?.split(' ')[1] ?? '', 'base64').toString()}`);
     return { status: 500, headers: {}, text: '' };
@@ -36,13 +36,13 @@ beforeEach(() => {
 });
 
 describe('rackPower', () => {
-  it('knows nobody who switches a machine without a bmc, or whose bmc nobody may use', async () => {
+  it('finds no power control without a BMC or without credentials', async () => {
     const powerOf = rackPower(place, ports());
     expect(await powerOf(bare)).toBeUndefined();
     expect(await powerOf({ ...bare, bmc })).toBeUndefined();
   });
 
-  it('takes the login of this process before that of the machine, and that before the one for all', async () => {
+  it('prefers the process’s login, then the machine’s, then the default', async () => {
     const keep = (password: string, ...machines: string[]) =>
       keepPowerLogin(place, { login: { user: 'root', password }, machines }, files);
     await keep('all');
@@ -56,7 +56,7 @@ describe('rackPower', () => {
     expect(asked).toEqual([`${root} root:all`, `${root} root:own`, `${root} me:now`]);
   });
 
-  it('runs the program of the operator from beside the rack file, also where there is a bmc', async () => {
+  it('prefers a power program, resolved next to the rack file, over the BMC', async () => {
     const power = await rackPower(place, ports())({ ...bare, name: 'cp-1', bmc, power: { program: 'pdu.sh' } });
     expect(await power?.status(signal)).toBe('on');
     expect(ran).toEqual(['/racks/pdu.sh status cp-1']);

@@ -22,29 +22,31 @@ export interface PowerPorts {
 
 export interface PowerPlace extends LoginPlace {
   readonly spec: Pick<RackSpec, 'network'>;
-  /** Folder of the rack file. */
+  /** The rack file's directory. */
   readonly directory: string;
-  /** What this process was given for all machines; it goes before what was sealed. */
+  /** Credentials given to this process for all machines. They take precedence over stored ones. */
   readonly powerLogin?: PowerLogin;
 }
 
 const noAddress = defineFault<{ name: string; interface: string }>('rack/nowhere-to-wake-from', {
   kind: 'operator',
-  title: ({ name, interface: link }) => `${name} cannot be woken: ${link} of this computer has no address`,
+  title: ({ name, interface: link }) =>
+    `Cannot send Wake-on-LAN to ${name}: interface ${link} on this host has no address`,
   state: () => 'Nothing was sent.',
-  remedy: ({ interface: link }) => `Give ${link} an address in the network of the machines.`,
+  remedy: ({ interface: link }) => `Assign ${link} an address on the provisioning network.`,
 });
 
 /**
- * Finds who switches a machine; `undefined` when the rack file names nobody, or nobody has said who may do it: then a person does. `uuid`:
- * as it was observed, where the entry has none. Faults as of sealed keys.
+ * Returns a lookup for a machine's power control. It yields `undefined` if the rack file configures none or credentials
+ * are missing, and the operator must then act manually. `uuid` is the observed UUID, for entries without one. Faults
+ * are as for the encrypted cluster secrets.
  */
 export function rackPower(place: PowerPlace, ports: PowerPorts) {
   let logins: Promise<PowerLogins> | undefined;
   return async (entry: MachineSpec, uuid = entry.uuid): Promise<MachinePower | undefined> => {
     const { name, bmc, power, mac } = entry;
     if (power?.program !== undefined) {
-      // A name alone is looked for beside the rack file, too: nobody means a program of the system by it.
+      // A bare name is also resolved next to the rack file, never through PATH.
       const program = resolve(place.directory, power.program);
       await ports.files.ensureOwn(dirname(program));
       return programPower({ program, machine: name }, ports.runProgram);
@@ -64,7 +66,7 @@ export function rackPower(place: PowerPlace, ports: PowerPorts) {
     const ipmi = { address, port: (through === 'ipmi' ? bmc.port : undefined) ?? 623, login, by: `IPMI at ${address}` };
     const redfish = { address, port: bmc.port ?? 443, certificate, login, uuid, by: `Redfish at ${address}` };
     const switched = through === 'ipmi' ? ipmiPower(ipmi, ports.runProgram) : redfishPower(redfish, ports.askPinned);
-    // Redfish has no way to a serial console; most of its controllers speak IPMI as well.
+    // Redfish has no serial console transport, but most Redfish BMCs also support IPMI.
     return { ...switched, followConsole: ipmiConsole(ipmi, ports.runProgram) };
   };
 }

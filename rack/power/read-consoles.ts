@@ -2,7 +2,10 @@ import type { Rack } from '../../core/machines/rack.ts';
 import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 
-/** By machine in maintenance mode whose serial console was read: the certificate that it names there. */
+/**
+ * Returns the certificate fingerprint printed on the serial console of each machine in maintenance mode, where
+ * available.
+ */
 export async function readConsoles(
   { consoles, options }: Pick<OpenRack, 'consoles' | 'options'>,
   rack: Rack,

@@ -4,11 +4,11 @@ import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 
-/** Between the two readings that count: a controller may tell what it was told, and not what is. */
+/** Delay between the two confirming reads. A BMC may report the requested state before it is reached. */
 const readAgainAfter: Millis = seconds(5);
-/** A controller that has said yes is given so long before it is told again. */
+/** How long to wait after an accepted power-off before repeating it. */
 const hardPatience: Millis = seconds(30);
-/** A system that shuts down ends its pods first. */
+/** A graceful shutdown has to stop the pods first. */
 const gentlePatience: Millis = minutes(5);
 
 export interface SwitchOff<Found = unknown> {
@@ -18,19 +18,19 @@ export interface SwitchOff<Found = unknown> {
   readonly after: readonly string[];
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly gates?: readonly Gate<Found>[];
-  /** What the gates are told, read whenever it is on. */
+  /** Reads the input for the gates while the machine is on. */
   readonly look?: (signal: AbortSignal) => Promise<Found>;
 }
 
-/** A machine is off, as its switch says twice. Whoever does not go gently is cut off after five minutes. */
+/** A step that powers a machine off, confirmed by two reads. A graceful shutdown is forced after five minutes. */
 export function switchOff<Found>({ name, power, how, after, clock, gates = [], look }: SwitchOff<Found>): Step {
   let offSince: Millis | undefined;
-  /** Of the last moment before it was told: one that shuts down answers no more. */
+  /** The last state read before the power-off request; a machine that is shutting down no longer responds. */
   let seen: Found | undefined;
   let told: { readonly at: Millis; readonly how: 'gently' | 'hard' } | undefined;
   return defineStep<Found | undefined>({
     id: `switch-off/${name}`,
-    title: `${name} is off, as ${power.by} says twice`,
+    title: `Power off ${name} via ${power.by}`,
     machine: name,
     after,
     timeout: minutes(15),
@@ -40,14 +40,14 @@ export function switchOff<Found>({ name, power, how, after, clock, gates = [], l
       const now = clock.monotonic();
       if (state === 'off') {
         offSince ??= now;
-        return now - offSince >= readAgainAfter ? done : blocked('is off; its switch is asked once more');
+        return now - offSince >= readAgainAfter ? done : blocked('is off; waiting to confirm the power state');
       }
       offSince = undefined;
       const patience = told?.how === 'gently' ? gentlePatience : hardPatience;
       if (told !== undefined && now - told.at < patience)
-        return blocked(told.how === 'gently' ? 'shuts down' : 'was told to switch off');
+        return blocked(told.how === 'gently' ? 'is shutting down' : 'is powering off');
       if (told === undefined) seen = await look?.(signal);
-      return todo(state === 'on' ? 'is on' : 'changes its power', { found: seen });
+      return todo(state === 'on' ? 'is on' : 'is changing its power state', { found: seen });
     },
     async apply(_found, signal) {
       const now = told === undefined ? how : 'hard';

@@ -5,9 +5,9 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 
-/** A power supply is empty by then, and its board starts from nothing. */
+/** Time for the power supply to discharge, so that the board starts cold. */
 const rest: Millis = seconds(10);
-/** A controller that has said yes is given so long before it is told again. */
+/** How long to wait after an accepted power-on before repeating it. */
 const patience: Millis = seconds(60);
 
 export interface SwitchOn {
@@ -15,41 +15,41 @@ export interface SwitchOn {
   readonly power: MachinePower;
   readonly after: readonly string[];
   readonly clock: Pick<Clock, 'monotonic'>;
-  /** It was switched off right before. */
+  /** The machine was just powered off and must stay off briefly. */
   readonly rests?: boolean;
-  /** Its next boot is from the network. */
+  /** Boot from the network once. */
   readonly fromNetwork?: boolean;
 }
 
 /**
- * A machine is on. Of those on one power feed each waits until the one before it is: all at once they draw more than it gives.
- * One that can only be woken was sent a packet, and nobody says more.
+ * A step that powers a machine on. Machines on the same PDU start one at a time, to limit inrush current. With
+ * Wake-on-LAN the step only sends the packet, as there is no confirmation.
  */
 export function switchOn({ entry, power, after, clock, rests, fromNetwork }: SwitchOn): Step {
   const { name, failureDomain } = entry;
   let offSince: Millis | undefined;
   let toldAt: Millis | undefined;
-  const how = fromNetwork ? ', and boots from the network' : '';
+  const how = fromNetwork ? ` and boot it from the network` : '';
   return {
     id: `switch-on/${name}`,
-    title: power.isBlind ? `${name} is sent a packet that wakes it` : `${power.by} switches ${name} on${how}`,
+    title: power.isBlind ? `Send a Wake-on-LAN packet to ${name}` : `Power on ${name} via ${power.by}${how}`,
     machine: name,
     after,
     timeout: minutes(10),
     turn: { of: `switch-on/${failureDomain?.pdu ?? ''}`, limit: 1 },
     async check(_past, signal) {
-      if (power.isBlind) return toldAt === undefined ? todo('nobody says whether it is on') : done;
+      if (power.isBlind) return toldAt === undefined ? todo('power state is unknown') : done;
       const state = await power.status(signal);
       if (state === 'on') return done;
       const now = clock.monotonic();
       offSince ??= now;
-      if (rests && now - offSince < rest) return blocked(`stays off for ${rest / 1000} s`);
-      if (state === 'changing' || (toldAt !== undefined && now - toldAt < patience))
-        return blocked('is being switched on');
+      if (rests && now - offSince < rest) return blocked(`staying off for ${rest / 1000}s`);
+      if (state === 'changing' || (toldAt !== undefined && now - toldAt < patience)) return blocked('is powering on');
       return todo('is off');
     },
     async apply(_found, signal) {
-      // Without it, its own boot order decides, and that is mostly the network for an empty disk.
+      // If the override fails, the machine's boot order applies, which usually means the network when the disk is
+      // empty.
       if (fromNetwork && !power.isBlind)
         await power.bootFromNetworkOnce(signal).catch((thrown: unknown) => {
           const fault = faultFrom(thrown);

@@ -10,7 +10,7 @@ import { switchOn } from './switch-on.ts';
 const past = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 
-/** A switch that tells these states one after another, and then the last one for ever. */
+/** A fake BMC that reports these states in order, then repeats the last one. */
 function switchOf(...states: PowerState[]) {
   const told: string[] = [];
   const note = (what: string) => async () => void told.push(what);
@@ -26,7 +26,7 @@ function switchOf(...states: PowerState[]) {
 }
 
 describe('switchOff', () => {
-  it('is done when off was read twice, five seconds apart, and begins anew when it was on in between', async () => {
+  it('is done after two off readings five seconds apart, and restarts the count after an on reading', async () => {
     const clock = new VirtualClock();
     const { power } = switchOf('off', 'on', 'off', 'off', 'off');
     const step = switchOff({ name: 'cp-1', power, how: 'hard', after: [], clock });
@@ -38,12 +38,12 @@ describe('switchOff', () => {
     expect(kinds).toEqual(['blocked', 'todo', 'blocked', 'blocked', 'done']);
   });
 
-  it('asks a system to shut down once, and cuts its power after five minutes', async () => {
+  it('requests a shutdown once and forces power off after five minutes', async () => {
     const clock = new VirtualClock();
     const { power, told } = switchOf('on');
     const step = switchOff({ name: 'cp-1', power, how: 'gently', after: [], clock });
     await applyStep(step);
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'shuts down' });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'is shutting down' });
     await clock.sleep(seconds(301));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
     await applyStep(step);
@@ -54,15 +54,15 @@ describe('switchOff', () => {
 describe('switchOn', () => {
   const entry = { name: 'cp-1' };
 
-  it('lets a machine rest that was switched off right before', async () => {
+  it('waits before powering on a machine that was just powered off', async () => {
     const clock = new VirtualClock();
     const step = switchOn({ entry, power: switchOf('off').power, after: [], clock, rests: true });
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'stays off for 10 s' });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'staying off for 10s' });
     await clock.sleep(seconds(11));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
   });
 
-  it('switches on although the controller does not take the next boot: the machine has an order of its own', async () => {
+  it('powers on even if the BMC rejects the boot override', async () => {
     const { power, told } = switchOf('off');
     const bootFromNetworkOnce = () => Promise.reject(powerRefused({ by: 'it', what: 'do it', why: 'no' }));
     const stubborn = { ...power, bootFromNetworkOnce };
@@ -70,10 +70,10 @@ describe('switchOn', () => {
     expect(told).toEqual(['on']);
   });
 
-  it('of a machine that can only be woken says no more than that it was sent a packet', async () => {
+  it('claims only that a packet was sent for Wake-on-LAN', async () => {
     const { power, told } = switchOf('off');
     const step = switchOn({ entry, power: { ...power, isBlind: true }, after: [], clock: new VirtualClock() });
-    expect(step.title).toBe('cp-1 is sent a packet that wakes it');
+    expect(step.title).toBe('Send a Wake-on-LAN packet to cp-1');
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
     await applyStep(step);
     expect([await step.check(past, signal), told]).toEqual([{ kind: 'done' }, ['on']]);
