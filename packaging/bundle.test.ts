@@ -2,20 +2,23 @@ import type { OutputChunk } from 'rolldown';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bundle, together } from './bundle.ts';
 
-/** What draws, speaks to machines or to a cluster, opens keys, chooses machines or says what is wrong in a file, and where. */
+/**
+ * Packages that only some commands need: rendering, machine and cluster clients, decryption, selectors and error
+ * locations.
+ */
 const heavy = [
   ...['ink', 'react', '@grpc', 'protobufjs', '@bufbuild', '@kubernetes', '@peculiar', 'koffi', 'execa', 'zod'],
   ...['age-encryption', '@noble', '@marcbachmann', 'yaml'],
 ];
 
-describe('what a command line loads', () => {
+describe('what a command loads', () => {
   let chunks: readonly OutputChunk[];
 
   beforeAll(async () => {
     chunks = await bundle();
   }, 300_000);
 
-  /** The packages in a file and in all that it imports, but for what it loads later. */
+  /** The packages in a chunk and its static imports, excluding dynamic imports. */
   const packagesOf = (names: readonly string[]): readonly string[] => {
     const seen = new Set<string>();
     const queue = [...names];
@@ -34,40 +37,37 @@ describe('what a command line loads', () => {
   const among = (names: readonly string[], packages: readonly string[]) =>
     packages.filter((one) => names.some((name) => one === name || one.startsWith(`${name}/`)));
 
-  it('is commander alone for --version, --help and completion', () => {
+  it('loads only commander for --version, --help and completion', () => {
     expect(start()).toContain('commander');
     const slow = ['node:http', 'node:dgram', 'node:tls', 'node:crypto', 'node:process', 'node:child_process'];
     expect(among([...heavy, 'js-yaml', ...slow], start())).toEqual([]);
   });
 
-  it('has the thread that reads for the screen as a file of its own, which does not run the command once more', () => {
+  it('emits the TUI reader thread as a separate entry that does not run the CLI again', () => {
     const [thread] = withModule('bin/screen/reading-thread.ts');
     expect(thread).toBe('reading-thread.js');
     expect(chunks.flatMap(({ imports }) => imports)).not.toContain('rackwright.js');
   });
 
-  it.each(together)(
-    'has modules for its file $name: a rule that names a moved one fails by no other sign',
-    ({ test }) => {
-      expect(chunks.flatMap(({ moduleIds }) => moduleIds).filter((id) => test.test(id))).not.toEqual([]);
-    },
-  );
+  it.each(together)('assigns modules to the chunk $name, so that a stale path in its rule is noticed', ({ test }) => {
+    expect(chunks.flatMap(({ moduleIds }) => moduleIds).filter((id) => test.test(id))).not.toEqual([]);
+  });
 
-  it('is none of the typed API of Kubernetes, which would be most of all that there is', () => {
+  it('omits the typed Kubernetes API, which would dominate the bundle', () => {
     const modules = chunks.flatMap((chunk) => Object.entries(chunk.modules));
     const library = modules.filter(([id, { renderedLength }]) => id.includes('/client-node/') && renderedLength > 0);
     expect(library).not.toEqual([]);
     expect(library.map(([id]) => id).filter((id) => /\/gen\/(models|types)\//.test(id))).toEqual([]);
   });
 
-  it('is one file for what all of them need, wherever its parts lie', () => {
+  it('puts the code that all commands share into one chunk', () => {
     const parts = ['run-process.ts', 'printing/answer.ts', 'printing/print-listing.ts', 'paths/find-state.ts'];
     expect(new Set(parts.flatMap(withModule)).size).toBe(1);
     expect(parts.flatMap(withModule)).toHaveLength(parts.length);
   });
 
   it.each(['look/journal', 'boot/boot-trace', 'look/get-racks', 'install/print-schema'])(
-    'is nothing that reads a rack file for %s, which answers at once',
+    'loads no rack file reader for %s',
     (name) => {
       const packages = packagesOf(withModule(`bin/actions/${name}.ts`));
       expect(packages).toContain('commander');
@@ -76,7 +76,7 @@ describe('what a command line loads', () => {
   );
 
   it.each(['install/validate', 'boot/dhcp-print', 'look/get-machines', 'look/describe-machine', 'access/list-certs'])(
-    'is nothing that speaks or draws for %s, which can do with files',
+    'loads no API client or TUI for %s',
     (name) => {
       const packages = packagesOf(withModule(`bin/actions/${name}.ts`));
       expect(packages).toContain('js-yaml');

@@ -2,9 +2,11 @@ import { basename } from 'node:path';
 import { build, type OutputChunk } from 'rolldown';
 import { prepareModules, usedLate } from './prepare-modules.ts';
 
-/** What is loaded together, with all that it needs, is one file: each further one costs a start about 2 ms. */
+/**
+ * Modules that are loaded together share one chunk with their dependencies: each extra file adds about 2 ms to startup.
+ */
 export const together = [
-  // What every command needs, or every command that only answers.
+  // Needed by every command, or by every command that only prints a result.
   {
     name: 'start',
     test: /\/bin\/(run-process|session\/(printing\/(answer|look-again|print-listing)|paths\/find-state))\.ts$/,
@@ -16,22 +18,22 @@ export const together = [
   { name: 'machines', test: /\/bin\/actions\/look\/get-machines\.ts$/ },
 ];
 
-/** What runs in a thread: whoever opens it finds it by this name, beside his own file. */
+/** Worker thread entry points. The code that opens a thread finds it by this name, next to its own file. */
 const threads = { 'reading-thread': 'bin/screen/reading-thread.ts' };
 
-/** What may have an effect by being loaded; everything else is left out where nobody uses it. */
+/** Modules that may have side effects on import. All others are dropped when unused. */
 const withSideEffects = /\/node_modules\/(?!@kubernetes\/client-node\/dist\/)/;
 
 /**
- * Puts Rackwright and all that it needs into a few files of `folder`: what a command does not need is in files that it does
- * not load. `folder` left out: nothing is written. koffi stays a package, because it has a binary.
+ * Bundles Rackwright and its dependencies into a few chunks in `folder`, so that a command loads only what it needs.
+ * Without `folder` nothing is written. koffi stays external because it has a native binary.
  */
 export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Promise<readonly OutputChunk[]> {
   const { output } = await build({
     // `prepareModules` wants the others as files of their own.
     input: { [basename(program, '.ts')]: program, ...threads, zod: 'zod', ...usedLate },
     platform: 'node',
-    // The last one is for who develops ink, and is never loaded.
+    // react-devtools-core is only for developing Ink and is never loaded.
     external: ['koffi', 'react-devtools-core'],
     transform: { define: { 'process.env.NODE_ENV': '"production"' } },
     treeshake: {
@@ -44,7 +46,7 @@ export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Pr
     output: {
       ...(folder === undefined ? {} : { dir: folder }),
       format: 'esm',
-      // Less to read at each start; names stay, so that a stack of calls can be read.
+      // Minify for faster startup, but keep names so that stack traces stay readable.
       minify: { compress: true, mangle: false, codegen: true },
       codeSplitting: { groups: together },
       entryFileNames: '[name].js',

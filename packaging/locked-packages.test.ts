@@ -14,7 +14,7 @@ const { packages } = read('package-lock.json') as { packages: Record<string, Loc
 const dependencies = Object.entries(packages).filter(([path]) => path !== '');
 const nameOf = ([path]: readonly [string, unknown]) => path.slice(path.lastIndexOf('node_modules/') + 13);
 
-it('the list of what is in the product has the hash of each package, and none of those that only build it', () => {
+it('the SBOM has a hash for each runtime package and lists no build-only package', () => {
   const list = execFileSync('npm', ['run', '-s', 'sbom', '--', '--offline'], { encoding: 'utf8' });
   const { components } = JSON.parse(list) as { components: { name: string; hashes?: { alg: string }[] }[] };
   expect(components.filter(({ hashes }) => hashes?.[0]?.alg !== 'SHA-512')).toEqual([]);
@@ -23,20 +23,20 @@ it('the list of what is in the product has the hash of each package, and none of
   expect(names).not.toContain('vitest');
 });
 
-describe('what npm ci brings', () => {
-  it('is locked by its hash, each package of it', () => {
+describe('packages installed by npm ci', () => {
+  it('are all pinned by hash', () => {
     expect(dependencies.length).toBeGreaterThan(100);
     expect(dependencies.filter(([, { integrity }]) => !integrity?.startsWith('sha512-')).map(nameOf)).toEqual([]);
   });
 
-  it('has no install script that was not decided on by name, and none that runs', () => {
+  it('have only explicitly listed install scripts, none of which runs', () => {
     const scripted = dependencies.filter(([, { hasInstallScript }]) => hasInstallScript === true).map(nameOf);
     expect(scripted.toSorted()).toEqual(Object.keys(allowScripts).toSorted());
     expect(Object.values(allowScripts)).not.toContain(true);
     expect(readFileSync('.npmrc', 'utf8').split('\n')).toContain('ignore-scripts=true');
   });
 
-  it('has the same Node for both kinds of machine', () => {
+  it('include the same Node version for both architectures', () => {
     const versions = ['x64', 'arm64'].map((cpu) => packages[`node_modules/node-linux-${cpu}`]?.version);
     expect(versions).toEqual([expect.stringMatching(/^24\./), versions[0]]);
   });

@@ -7,10 +7,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { setUp } from './set-up.ts';
 
 const run = promisify(execFile);
-/** Somebody who has nothing to do with the checkout, where we may become another user. */
+/** An unprivileged user unrelated to the checkout, if the tests may switch users. */
 const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
-describe('the command that npm run setup puts on a computer', () => {
+describe('the command installed by npm run setup', () => {
   let prefix: string;
   let command: string;
 
@@ -23,15 +23,15 @@ describe('the command that npm run setup puts on a computer', () => {
   }, 300_000);
   afterAll(() => rm(prefix, { recursive: true, force: true }));
 
-  it('runs for any user, in any folder, without a Node on the computer, whatever umask root has', async () => {
+  it('runs for any user in any directory, without a system Node and regardless of root’s umask', async () => {
     const where = { ...nobody, cwd: '/', env: { PATH: '/nowhere', HOME: '/nonexistent' } };
     expect((await run(command, ['--version'], where)).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
     expect(JSON.parse((await run(command, ['schema'], where)).stdout)).toHaveProperty('title');
   });
 
-  it('can load each part of it, whatever its modules do when they begin', async () => {
+  it('can import every chunk', async () => {
     const parts = (await readdir(join(prefix, 'local/lib/rackwright/first/lib'))).filter(
-      // The second is for who develops ink, and is never loaded.
+      // The second is only for developing Ink and is never loaded.
       (name) => name.endsWith('.js') && name !== 'rackwright.js' && !name.startsWith('devtools'),
     );
     const load = `for (const name of ${JSON.stringify(parts)}) await import('./' + name); process.exit();`;
@@ -47,7 +47,7 @@ describe('the command that npm run setup puts on a computer', () => {
     expect(stdout).toContain('is valid');
   });
 
-  it('takes relative paths from the folder of the one who calls it', async () => {
+  it('resolves relative paths against the caller’s working directory', async () => {
     await writeFile(join(prefix, 'mine.yaml'), 'kind: Nothing\n');
     const failed = await run(command, ['journal', 'show', 'mine.yaml'], { ...nobody, cwd: prefix }).catch(
       (reason: unknown) => reason,
@@ -55,7 +55,7 @@ describe('the command that npm run setup puts on a computer', () => {
     expect(failed).toMatchObject({ code: 4, stderr: expect.stringContaining('mine.yaml:1') as string });
   });
 
-  it('leaves a run that is under way its files when it is set up again, and nothing older', async () => {
+  it('keeps the previous build for running processes and removes older ones', async () => {
     const builds = join(prefix, 'local/lib/rackwright');
     await mkdir(join(builds, 'ancient'));
     await utimes(join(builds, 'ancient'), 0, 0);

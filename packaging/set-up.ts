@@ -5,15 +5,15 @@ import { join, resolve } from 'node:path';
 import { bundle } from './bundle.ts';
 
 export interface SetUp {
-  /** `PREFIX/bin/rackwright` is the command, `PREFIX/lib/rackwright` all that it needs. */
+  /** The command is installed as `PREFIX/bin/rackwright`, its files under `PREFIX/lib/rackwright`. */
   readonly prefix: string;
-  /** Tells this build from the others; part of a folder's name. */
+  /** A unique build ID, used in the directory name. */
   readonly build: string;
 }
 
 /**
- * Puts the command `rackwright` on this computer, with a Node of its own: nothing of it is in the checkout, which may lie where
- * other users cannot go. A run that is under way keeps the files that it began with. Gives the path of the command.
+ * Installs the `rackwright` command with its own copy of Node. Nothing refers to the checkout, which other users may be
+ * unable to read. Running processes keep the files that they started with. Returns the path of the command.
  */
 export async function setUp({ prefix, build }: SetUp): Promise<string> {
   const builds = join(prefix, 'lib', 'rackwright');
@@ -30,7 +30,7 @@ export async function setUp({ prefix, build }: SetUp): Promise<string> {
   const command = join(prefix, 'bin', 'rackwright');
   const madeForCommand = await mkdir(join(prefix, 'bin'), { recursive: true });
   if (madeForCommand !== undefined) await letEverybodyRead(madeForCommand);
-  // Written beside and renamed: what had the name may be a link to a file of somebody.
+  // Write a new file and rename it, because the existing path may be a link to another user's file.
   await writeFile(`${command}.${build}`, launcher(home), { mode: 0o755, flag: 'wx' });
   await chmod(`${command}.${build}`, 0o755);
   await rename(`${command}.${build}`, command);
@@ -38,20 +38,20 @@ export async function setUp({ prefix, build }: SetUp): Promise<string> {
   return command;
 }
 
-/** `exec`: the process that a service manager started, and gave its sockets to, becomes Node itself. */
+/** Uses `exec`, so that Node keeps the pid that the service manager started and passed its sockets to. */
 const launcher = (home: string) => `#!/bin/sh
 exec ${quote(join(home, 'node'))} ${quote(join(home, 'lib', 'rackwright.js'))} "$@"
 `;
 
 const quote = (path: string) => `'${path.replaceAll("'", `'\\''`)}'`;
 
-/** koffi is optional; its binary is in a package of its own. */
+/** koffi is optional, and its binary is in a separate package. */
 async function packagesOfKoffi(): Promise<readonly string[]> {
   const binaries = await readdir('node_modules/@koromix').catch((): string[] => []);
   return binaries.length === 0 ? [] : ['koffi', ...binaries.map((name) => `@koromix/${name}`)];
 }
 
-/** Whatever umask the one who sets it up has. */
+/** Makes a tree world-readable, regardless of the installing user's umask. */
 async function letEverybodyRead(path: string): Promise<void> {
   const about = await lstat(path);
   if (about.isSymbolicLink()) return;
@@ -59,7 +59,7 @@ async function letEverybodyRead(path: string): Promise<void> {
   if (about.isDirectory()) for (const name of await readdir(path)) await letEverybodyRead(join(path, name));
 }
 
-/** All but this one and the one before it, which a run that is under way may still load from. */
+/** Removes all builds except this one and the previous one, which a running process may still load from. */
 async function removeOldBuilds(folder: string, build: string): Promise<void> {
   const others = await Promise.all(
     (await readdir(folder))
@@ -70,19 +70,19 @@ async function removeOldBuilds(folder: string, build: string): Promise<void> {
     await rm(join(folder, name), { recursive: true, force: true });
 }
 
-/** `npm run setup [-- PREFIX]`: for everybody when root runs it, else for the one who does. */
+/** `npm run setup [-- PREFIX]` installs system-wide when run as root, otherwise for the current user. */
 if (import.meta.main) {
   if (Number(process.versions.node.split('.')[0]) < 24) {
     console.error(
-      `Rackwright needs Node 24, and this is ${process.versions.node}. npm ci brings one for x64 and arm64.`,
+      `Rackwright requires Node 24, but this is ${process.versions.node}. npm ci installs Node 24 on x64 and arm64.`,
     );
     process.exit(1);
   }
   const isRoot = process.getuid?.() === 0;
   const prefix = resolve(process.argv[2] ?? (isRoot ? '/usr/local' : join(homedir(), '.local')));
   const command = await setUp({ prefix, build: Date.now().toString(36) });
-  console.log(`${command} is there, ${isRoot ? 'for every user of this computer' : 'for you'}.`);
+  console.log(`Installed ${command} ${isRoot ? 'for all users' : 'for the current user'}.`);
   if (!(process.env['PATH'] ?? '').split(':').includes(join(prefix, 'bin')))
-    console.log(`Your shell does not look there yet: export PATH="${join(prefix, 'bin')}:$PATH"`);
-  if (!isRoot) console.log('For sudo, and for other users, set it up as root: sudo npm run setup');
+    console.log(`Add it to your PATH: export PATH="${join(prefix, 'bin')}:$PATH"`);
+  if (!isRoot) console.log('To use it with sudo or as another user, install it as root: sudo npm run setup');
 }

@@ -6,41 +6,40 @@ export interface PortDetails {
   readonly port: number;
 }
 
-const nothingServed = () => 'Nothing is served; no machine was answered.';
+const nothingServed = () => 'No boot service was started; no machine was answered.';
 
 export const portTaken = defineFault<PortDetails & { holder: string | undefined }>('platform/port-taken', {
   kind: 'operator',
   title: ({ protocol, address, port, holder }) =>
-    `${protocol} port ${port} on ${address} is taken by ${holder ?? 'a process that this user may not look at'}`,
+    `${protocol} port ${port} on ${address} is in use by ${holder ?? 'a process that this user cannot inspect'}`,
   state: nothingServed,
   remedy: ({ protocol, port, holder }) =>
     holder === undefined
-      ? `Find it as root with: ss -lnp ${protocol === 'UDP' ? '-u' : '-t'} 'sport = :${port}' – stop it, or name another port in boot.ports.`
-      : `Stop ${holder}, or name another port in boot.ports of the rack file.`,
+      ? `Find the process as root with ss -lnp ${protocol === 'UDP' ? '-u' : '-t'} 'sport = :${port}' and stop it, or set another port under boot.ports.`
+      : `Stop ${holder}, or set another port under boot.ports in the rack file.`,
 });
 
 export const portForbidden = defineFault<PortDetails>('platform/port-forbidden', {
   kind: 'operator',
-  title: ({ protocol, address, port }) => `This user may not open ${protocol} port ${port} on ${address}`,
+  title: ({ protocol, address, port }) => `Permission denied opening ${protocol} port ${port} on ${address}`,
   state: nothingServed,
   remedy: () =>
-    'Ports below 1024 need root or CAP_NET_BIND_SERVICE: run the command with sudo, give that capability to its node, or let systemd open them (docs/privileges.md).',
+    'Ports below 1024 need root or CAP_NET_BIND_SERVICE. Run the command with sudo, grant that capability to its node binary, or use systemd socket activation (docs/privileges.md).',
 });
 
 export const addressMissing = defineFault<PortDetails>('platform/address-missing', {
   kind: 'environment',
   title: ({ protocol, address, port }) =>
-    `${protocol} port ${port} cannot be opened, because this machine has no address ${address}`,
+    `Cannot open ${protocol} port ${port}: this host does not have the address ${address}`,
   state: nothingServed,
-  remedy: ({ address }) => `Give ${address} to the interface (ip address add), and run the command again.`,
+  remedy: ({ address }) => `Add ${address} to the interface (ip address add) and run the command again.`,
 });
 
 export const fileFailed = defineFault<{ path: string; verb: string; reason: string }>('platform/file-failed', {
   kind: 'operator',
   title: ({ path, verb, reason }) => `${path} cannot be ${verb}: ${reason}`,
-  state: () => 'The file is as it was before; what was done so far is in the journal.',
-  remedy: ({ path }) =>
-    `See that the disk has room and that this user may use ${path}; then run the same command again.`,
+  state: () => 'The file is unchanged. Progress so far is recorded in the journal.',
+  remedy: ({ path }) => `Check free disk space and the permissions of ${path}, then run the command again.`,
 });
 
 export const pathWrong = defineFault<{ path: string; verb: string; reason: string; remedy: string }>(
@@ -49,7 +48,7 @@ export const pathWrong = defineFault<{ path: string; verb: string; reason: strin
     kind: 'operator',
     exitCode: 4,
     title: ({ path, verb, reason }) => `${path} cannot be ${verb}: ${reason}`,
-    state: () => 'Nothing was written there.',
+    state: () => 'Nothing was written.',
     remedy: ({ remedy }) => remedy,
   },
 );
@@ -57,40 +56,41 @@ export const pathWrong = defineFault<{ path: string; verb: string; reason: strin
 export const noFile = defineFault<{ path: string }>('platform/no-file', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `${path} is a pipe or a device and no file`,
-  state: () => 'Nothing was read or written there.',
-  remedy: ({ path }) => `Look who has put it there (ls -l ${path}), and remove it or name another place.`,
+  title: ({ path }) => `${path} is a pipe or a device, not a regular file`,
+  state: () => 'Nothing was read or written.',
+  remedy: ({ path }) => `Check who created it (ls -l ${path}), then remove it or use another path.`,
 });
 
 export const folderOpen = defineFault<{ directory: string; why: string; remedy: string }>('platform/folder-open', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ directory, why }) => `Somebody else could exchange what is in ${directory}: ${why}`,
-  state: () => 'Nothing was started: what lies there decides what machines boot and which disks are written.',
+  title: ({ directory, why }) => `Another user could modify the contents of ${directory}: ${why}`,
+  state: () => 'Nothing was started. Files in this directory determine what machines boot and which disks are written.',
   remedy: ({ remedy }) => remedy,
 });
 
 export const linkRefused = defineFault<{ path: string }>('platform/link-refused', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path }) => `${path} leads through a link to what is not yours`,
-  state: () => 'Nothing was read or written there: with sudo, such a link could make root do it for somebody else.',
-  remedy: () => 'Name the place itself instead of the link, or run the command without sudo.',
+  title: ({ path }) => `${path} links to a file or directory that you do not own`,
+  state: () => 'Nothing was read or written. Under sudo, such a link could give another user access as root.',
+  remedy: () => 'Use the real path instead of the link, or run the command without sudo.',
 });
 
 export const heldByAnother = defineFault<{ directory: string; pid: number }>('platform/held-by-another', {
   kind: 'operator',
   exitCode: 5,
-  title: ({ directory, pid }) => `Process ${pid} is working with ${directory}`,
-  state: () => 'Nothing was started: two at once could write the same disk twice.',
-  remedy: ({ pid }) => `Wait until process ${pid} has ended, or end it with Ctrl-C where it runs; then run this again.`,
+  title: ({ directory, pid }) => `Process ${pid} holds the lock on ${directory}`,
+  state: () => 'Nothing was started. Concurrent runs could write the same disk twice.',
+  remedy: ({ pid }) =>
+    `Wait for process ${pid} to exit, or stop it with Ctrl-C in its terminal, then run the command again.`,
 });
 
 export const httpUnanswered = defineFault<{ url: string; why: string }>('platform/http-unanswered', {
   kind: 'environment',
-  title: ({ url, why }) => `${url} does not answer: ${why}`,
-  state: () => 'Nothing was fetched.',
-  remedy: () => 'Look whether this computer has a way there, and whether the server runs.',
+  title: ({ url, why }) => `${url} is unreachable: ${why}`,
+  state: () => 'Nothing was downloaded.',
+  remedy: () => 'Check that the server is running and that this host has a route to it.',
 });
 
 export const certificateUnknown = defineFault<{ url: string; shown: string; wanted: string | undefined }>(
@@ -100,10 +100,10 @@ export const certificateUnknown = defineFault<{ url: string; shown: string; want
     exitCode: 3,
     title: ({ url, shown, wanted }) =>
       wanted === undefined
-        ? `Nobody vouches for the certificate of ${url}: ${shown}`
-        : `${url} shows another certificate than the one that was given: ${shown}`,
-    state: () => 'It was told nothing, no password either.',
+        ? `The certificate of ${url} is not trusted: ${shown}`
+        : `The certificate of ${url} does not match the pinned fingerprint: ${shown}`,
+    state: () => 'No request and no credentials were sent.',
     remedy: ({ shown }) =>
-      `Compare it with the one in the controller's own pages. If it is the same, write it into the rack file: bmc.certificate: '${shown}'`,
+      `Compare this fingerprint with the one in the BMC web interface. If they match, pin it in the rack file: bmc.certificate: '${shown}'`,
   },
 );

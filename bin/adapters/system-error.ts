@@ -1,22 +1,22 @@
-/** The code of a system error (`EACCES`), `undefined` for anything else that was thrown. */
+/** Returns the code of a system error (`EACCES`), or `undefined` for any other thrown value. */
 export function errorCodeOf(thrown: unknown): string | undefined {
   return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : undefined;
 }
 
 const sentences: Readonly<Record<string, string>> = {
-  EACCES: 'this user may not',
-  EPERM: 'this user may not',
-  ENOENT: 'there is no such place',
-  ENOTDIR: 'a part of the path is no directory',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  ENOENT: 'the path does not exist',
+  ENOTDIR: 'a component of the path is not a directory',
   EISDIR: 'it is a directory',
-  EEXIST: 'there is a file of that name',
+  EEXIST: 'the file already exists',
   ENOSPC: 'the disk is full',
-  EDQUOT: 'the quota is used up',
+  EDQUOT: 'disk quota exceeded',
   EROFS: 'the filesystem is read-only',
-  EMFILE: 'too many files are open',
+  EMFILE: 'too many open files',
 };
 
-/** Why the system refused, in words where we have them. */
+/** Describes a system error, with a short phrase for common codes. */
 export function reasonOf(thrown: unknown): string {
   const known = sentences[errorCodeOf(thrown) ?? ''];
   return known ?? (thrown instanceof Error ? thrown.message : String(thrown));

@@ -1,6 +1,6 @@
 import { build } from 'rolldown';
 
-/** A program for a node and all that it needs as one file. */
+/** Bundles a program that runs on a node, with its dependencies, into one file. */
 export async function bundleProgram(input: string, file: string): Promise<void> {
   await build({
     input,

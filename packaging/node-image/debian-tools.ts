@@ -1,4 +1,4 @@
-/** What the node agent calls, by the Debian package that has it. */
+/** Debian packages with the tools that the node agent runs. */
 export const tools: readonly string[] = [
   'util-linux', // lsblk, wipefs
   'lvm2',
@@ -11,13 +11,13 @@ export const tools: readonly string[] = [
   'nvme-cli',
 ];
 
-/** These are there to install packages or to log in, and for scripts that nobody runs here. */
+/** Dependencies that are only needed for package installation, login or scripts that never run in the image. */
 export const isLeftOut = (name: string): boolean =>
   /^(perl|libperl|libgdbm|libdb5|libfile-find|libnumber|libtext-glob|usrmerge|dpkg|tar|debconf|adduser|passwd|libpam|libsemanage|sysvinit|init-system|lsb-base|gcc-\d+-base|libaudit-common|logsave)/.test(
     name,
   );
 
-/** Nothing reads them. */
+/** Directories that are not needed at run time. */
 export const unreadFolders = ['doc', 'man', 'info', 'locale', 'perl', 'perl5', 'bash-completion', 'zsh', 'lintian'].map(
   (name) => `./usr/share/${name}`,
 );

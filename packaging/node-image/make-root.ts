@@ -4,12 +4,12 @@ import { bundleProgram } from './bundle-program.ts';
 import { tools } from './debian-tools.ts';
 import { unpackDebian } from './unpack-debian.ts';
 
-/** Where the program lies in the image, and how it is started. */
+/** The image's entrypoint: Node and the bundled program. */
 export const entrypoint = ['/usr/bin/node', '/usr/lib/rackwright/node-agent.mjs'] as const;
 
 /**
- * The whole content of the node agent's image, as a folder: Debian's tools, a Node, and the program. `more`: further packages. Gives
- * the packages in it.
+ * Builds the node agent's root filesystem in a directory: Debian tools, Node and the program. `more` adds packages.
+ * Returns the included packages.
  */
 export async function makeRoot(root: string, more: readonly string[] = []): Promise<readonly string[]> {
   const packages = await unpackDebian([...tools, ...more], root);

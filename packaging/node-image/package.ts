@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { entrypoint, makeRoot } from './make-root.ts';
 import { writeImage } from './write-image.ts';
 
-/** `npm run package`: writes the image of the node agent to dist/node-agent, for this kind of processor. */
+/** `npm run package` writes the node agent image for this host's architecture to dist/node-agent. */
 const architectures: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
 const folder = join('dist', 'node-agent');
 const root = await mkdtemp(join(tmpdir(), 'rackwright-image-'));
@@ -18,9 +18,9 @@ try {
       'org.opencontainers.image.description': packages.join(', '),
     },
   });
-  console.log(`${folder} is the image of the node agent, ${digest}.`);
+  console.log(`Wrote the node agent image to ${folder} (${digest}).`);
   console.log(
-    `To a registry of yours: skopeo copy oci:${folder}:${version} docker://REGISTRY/rackwright/node-agent:${version}`,
+    `Push it to your registry with: skopeo copy oci:${folder}:${version} docker://REGISTRY/rackwright/node-agent:${version}`,
   );
 } finally {
   await rm(root, { recursive: true, force: true });

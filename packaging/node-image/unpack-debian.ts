@@ -6,12 +6,13 @@ import { promisify } from 'node:util';
 import { isLeftOut, unreadFolders } from './debian-tools.ts';
 
 const execute = promisify(execFile);
-/** A package that is late must not hold a build for ever. */
+/** The timeout keeps a stalled download from blocking the build forever. */
 const atMost = { timeout: 600_000, maxBuffer: 16 * 1024 * 1024 };
 
 /**
- * Puts Debian packages, and what they need, into a folder that a kernel could take for its root. None of their scripts runs, so that
- * it needs neither root nor an engine. They come from this computer's own mirror, and apt has checked each by the signed list. Gives name and version of each.
+ * Unpacks Debian packages and their dependencies into a root filesystem. No maintainer script runs, so neither root nor
+ * a container engine is needed. Packages come from this host's mirror, and apt verifies them against the signed index.
+ * Returns each package's name and version.
  */
 export async function unpackDebian(packages: readonly string[], root: string): Promise<readonly string[]> {
   const work = await mkdtemp(join(tmpdir(), 'rackwright-packages-'));
@@ -30,7 +31,7 @@ export async function unpackDebian(packages: readonly string[], root: string): P
   }
 }
 
-/** What a computer without a single package would have to install. */
+/** Returns the packages with all their dependencies, as for a system with nothing installed. */
 async function closureOf(packages: readonly string[], work: string): Promise<readonly string[]> {
   const status = join(work, 'status');
   await writeFile(status, '');
@@ -40,7 +41,7 @@ async function closureOf(packages: readonly string[], work: string): Promise<rea
   return [...stdout.matchAll(/^'\S+' ([^_\s]+)_/gm)].map(([, name = '']) => name);
 }
 
-/** `dpkg-deb --extract` would put a folder where the links of a merged /usr are. */
+/** Extracts with tar, because `dpkg-deb --extract` would replace the merged-/usr symlinks with directories. */
 async function unpack(archive: string, root: string): Promise<void> {
   await execute('sh', ['-c', 'dpkg-deb --fsys-tarfile "$0" > "$0.tar"', archive], atMost);
   const leftOut = unreadFolders.map((folder) => `--exclude=${folder}`);

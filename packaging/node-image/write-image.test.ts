@@ -22,7 +22,7 @@ async function imageOf(name: string): Promise<string> {
   return writeImage(join(folder, name), facts);
 }
 
-it('names every part of an image by its content, and gives the same image for the same folder', async () => {
+it('addresses each blob by its content and builds reproducibly', async () => {
   const digest = await imageOf('one');
   expect(await imageOf('other')).toBe(digest);
 

@@ -9,13 +9,13 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 
 export interface ImageFacts {
-  /** The folder that becomes its file system. */
+  /** The directory that becomes the image's root filesystem. */
   readonly root: string;
   readonly entrypoint: readonly string[];
-  /** As OCI calls it: `amd64`. */
+  /** The OCI architecture name, such as `amd64`. */
   readonly architecture: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** The name by which `index.json` has it. */
+  /** The reference name in `index.json`. */
   readonly tag: string;
 }
 
@@ -32,8 +32,8 @@ const types = {
 };
 
 /**
- * Writes a folder as an image of one layer, in the layout that the OCI image specification 1.1 describes: registries take it from tools like skopeo and crane.
- * The same content gives the same digest on every computer. Gives the digest of its manifest.
+ * Writes a directory as a single-layer image in the OCI 1.1 layout, which tools such as skopeo and crane can push. The
+ * same content gives the same digest on every host. Returns the manifest digest.
  */
 export async function writeImage(folder: string, facts: ImageFacts): Promise<string> {
   const { root, entrypoint, architecture, labels, tag } = facts;
@@ -68,10 +68,10 @@ export async function writeImage(folder: string, facts: ImageFacts): Promise<str
   return manifest.digest;
 }
 
-/** The layer is known by what it is packed, and its content by what it is unpacked. */
+/** Writes the layer. `layer` is the digest of the compressed archive, `content` that of the uncompressed one. */
 async function writeLayer(root: string, blobs: string): Promise<{ readonly layer: Blob; readonly content: string }> {
   const sameEverywhere = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner', '--format=gnu'];
-  // It is also run as nobody, whatever the umask of who has built it.
+  // The image also runs as the user `nobody`, so files must be readable regardless of the builder's umask.
   const tar = spawn('tar', ['-c', ...sameEverywhere, '--mode=a+rX', '-C', root, '.'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });

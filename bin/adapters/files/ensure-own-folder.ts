@@ -4,12 +4,12 @@ import type { Caller } from '../host/find-caller.ts';
 import { folderOpen } from '../platform-faults.ts';
 
 const writableByAll = 0o002;
-/** In such a folder only the owner of a file may take it away (`/tmp`). */
+/** The sticky bit: only a file's owner may remove it from the directory, as in `/tmp`. */
 const sticky = 0o1000;
 
 /**
- * Refuses a folder of which another user of this computer could exchange the content, or which he could exchange as a whole. A group
- * that may write there was given that right by somebody. Fault `platform/folder-open`.
+ * Rejects a directory that another local user could replace or whose contents they could change. Group write access is
+ * accepted, because it is granted deliberately. Fault `platform/folder-open`.
  */
 export async function ensureOwnFolder(
   directory: string,
@@ -17,14 +17,14 @@ export async function ensureOwnFolder(
 ): Promise<void> {
   const place = await realpath(directory);
   const { uid, mode } = await stat(place);
-  // Root is often somebody else's in a container; there is no other one that it could be mistaken for.
+  // Root skips the owner check: in a container, mounted directories often belong to another user.
   if (ownUid !== 0 && uid !== ownUid && uid !== 0) {
-    const remedy = 'Name a folder of your own instead.';
-    throw folderOpen({ directory, why: `it belongs to user ${uid}`, remedy });
+    const remedy = 'Use a directory that you own.';
+    throw folderOpen({ directory, why: `it is owned by user ${uid}`, remedy });
   }
   const refuseOpen = (path: string) => {
-    const remedy = `Look whether all in it is yours, then run: chmod o-w ${path}`;
-    throw folderOpen({ directory, why: `all users may write in ${path}`, remedy });
+    const remedy = `Check that everything in it is yours, then run: chmod o-w ${path}`;
+    throw folderOpen({ directory, why: `${path} is world-writable`, remedy });
   };
   if ((mode & writableByAll) !== 0) refuseOpen(place);
   for (let path = dirname(place); path !== '/'; path = dirname(path)) {

@@ -4,10 +4,13 @@ import { join } from 'node:path';
 import type { InScratchFolder } from '../../../core/ports.ts';
 import type { Caller } from '../host/find-caller.ts';
 
-/** Linux' folder in memory, which is never written to a disk. */
+/** A tmpfs on Linux, so its contents are never written to disk. */
 const inMemory = '/dev/shm';
 
-/** For the person who called: programs run with their rights. */
+/**
+ * Provides a private temporary directory. Under sudo the invoking user owns it, because child processes run as that
+ * user.
+ */
 export const inScratchFolderFor =
   (caller: Caller | undefined): InScratchFolder =>
   async (use) => {

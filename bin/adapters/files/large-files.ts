@@ -11,7 +11,7 @@ import { tryFile } from './try-file.ts';
 
 const appending = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
-/** The machine's files, written piece by piece, with the promises of `filesFor`. */
+/** Streaming file access with the same guarantees as `filesFor`. */
 export const largeFilesFor = (caller?: Caller): LargeFiles => ({
   append: (path, mode = 0o644) =>
     tryFile(path, 'written', () =>
@@ -88,5 +88,5 @@ async function writeAll(handle: FileHandle, bytes: Uint8Array): Promise<void> {
   for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at)).bytesWritten;
 }
 
-/** The files of whoever runs this process. */
+/** Streaming file access as the user that runs this process. */
 export const nodeLargeFiles: LargeFiles = largeFilesFor();

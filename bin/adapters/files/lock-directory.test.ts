@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 describe('lockDirectory', () => {
-  it('lets one writer in, and the next when that one has left', async () => {
+  it('admits one writer at a time', async () => {
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(directory)).rejects.toMatchObject({ code: 'platform/held-by-another' });
     await lock.release();
@@ -26,7 +26,7 @@ describe('lockDirectory', () => {
     expect(await locksIn()).toEqual([]);
   });
 
-  it('names the living process that holds it, with exit code 5, and leaves its lock alone', async () => {
+  it('reports the live holder with exit code 5 and keeps its lock', async () => {
     const pid = await lockInOtherProcess();
     await expect(lockDirectory(directory)).rejects.toMatchObject({
       code: 'platform/held-by-another',
@@ -36,7 +36,7 @@ describe('lockDirectory', () => {
     expect(await locksIn()).toHaveLength(1);
   });
 
-  it('takes over from a process that was killed', async () => {
+  it('takes over the lock of a killed process', async () => {
     await lockInOtherProcess();
     await killOther();
     expect(await locksIn()).toHaveLength(1);
@@ -45,13 +45,13 @@ describe('lockDirectory', () => {
     await lock.release();
   });
 
-  it('does not take a pid that was used again for the process that had it before', async () => {
+  it('does not mistake a reused pid for the lock holder', async () => {
     const boot = (await readFile('/proc/sys/kernel/random/boot_id', 'utf8')).replaceAll(/[^0-9a-f]/g, '').slice(0, 12);
     await writeFile(join(directory, `writer-${process.ppid}-1-${boot}.lock`), '');
     await expect(lockDirectory(directory)).resolves.toBeDefined();
   });
 
-  it('does not take a lock from before the machine was restarted for a living one', async () => {
+  it('ignores a lock from before the last reboot', async () => {
     const lock = await lockDirectory(directory);
     const [own = ''] = await locksIn();
     await lock.release();
@@ -59,7 +59,7 @@ describe('lockDirectory', () => {
     await expect(lockDirectory(directory)).resolves.toBeDefined();
   });
 
-  it('gives each writer a higher number than all before it, and one that was overtaken knows', async () => {
+  it('gives each writer a higher fence number and lets a superseded writer detect it', async () => {
     const first = await lockDirectory(directory);
     await first.release();
     const second = await lockDirectory(directory);
@@ -71,7 +71,7 @@ describe('lockDirectory', () => {
     expect((await lockDirectory(directory)).writer.fence()).toBe(41);
   });
 
-  it('says so when the directory cannot be used', async () => {
+  it('reports an unusable directory', async () => {
     await expect(lockDirectory(join(directory, 'missing'))).rejects.toMatchObject({ code: 'platform/file-failed' });
   });
 });

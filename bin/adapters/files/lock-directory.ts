@@ -18,15 +18,13 @@ const lockName = /^writer-(\d+)-(\d+)-([0-9a-f]+)\.lock$/;
 const fenceName = /^fence-(\d+)$/;
 
 /**
- * Makes this process the one writer of a directory on this machine. Fault `platform/held-by-another` (exit code 5) names
- * the process that is; the lock of a process that ended in any way, SIGKILL and power cut included, does not count.
- *
- * Each process puts down a file that names it: pid, start time and boot, so that a pid used again is not taken for it.
- * Then it looks whether a file of another living process is there, and if so takes its own away. Of two that start at the
- * same moment both may leave, but never both stay, and nobody ever removes a file that counts.
- *
- * Whether another process lives can only be seen on this machine, outside of containers. So each writer also takes the next
- * fence number, as the name of a file that only one can make, and is current for as long as nobody has a higher one.
+ * Makes this process the only writer of a directory on this host. Fault `platform/held-by-another` (exit code 5) names
+ * the current holder. The lock of a process that has exited is ignored, even after SIGKILL or a power failure.
+ * Each process creates a lock file named after its pid, start time and boot ID, so that a reused pid is not mistaken
+ * for it. If it then finds the file of another live process, it removes its own. Two processes that start together may
+ * both back off, but never both proceed, and no process removes another's valid lock.
+ * Liveness is only visible on the same host and outside containers. Each writer therefore also takes the next fence
+ * number, by creating a file exclusively, and is current only while no higher number exists.
  */
 export async function lockDirectory(directory: string, caller?: Caller): Promise<DirectoryLock> {
   const folder = await tryLog(directory, 'used', () => holdFolder(caller, directory));
@@ -46,7 +44,7 @@ export async function lockDirectory(directory: string, caller?: Caller): Promise
   }
 }
 
-/** `place`: the same folder, by a path that nobody can exchange. */
+/** `place` is a path to `directory` that cannot be redirected. */
 async function lockFolder(place: string, directory: string, caller: Caller | undefined): Promise<DirectoryLock> {
   const boot = await bootMark();
   const own = `writer-${process.pid}-${await startTimeOf(process.pid)}-${boot}.lock`;
@@ -55,7 +53,7 @@ async function lockFolder(place: string, directory: string, caller: Caller | und
     await makeFile(path, caller);
   } catch (cause) {
     if (await exists(place, own)) throw heldByAnother({ directory, pid: process.pid }, { cause });
-    throw fileFailed({ path: join(directory, own), verb: 'made', reason: reasonOf(cause) }, { cause });
+    throw fileFailed({ path: join(directory, own), verb: 'created', reason: reasonOf(cause) }, { cause });
   }
   const release = () => rm(path, { force: true });
   for (const { name, pid, isAlive } of await locksIn(place, boot)) {
@@ -70,11 +68,11 @@ async function lockFolder(place: string, directory: string, caller: Caller | und
     return { release, writer: await takeFence(place, caller) };
   } catch (cause) {
     await release();
-    throw fileFailed({ path: join(directory, 'fence'), verb: 'made', reason: reasonOf(cause) }, { cause });
+    throw fileFailed({ path: join(directory, 'fence'), verb: 'created', reason: reasonOf(cause) }, { cause });
   }
 }
 
-/** The process that is the writer of a directory now; `undefined` when none is. Changes nothing. */
+/** Returns the pid of the directory's current writer, or `undefined` if there is none. Read-only. */
 export async function writerOf(directory: string): Promise<number | undefined> {
   return (await locksIn(directory, await bootMark())).find(({ isAlive }) => isAlive)?.pid;
 }
@@ -92,7 +90,7 @@ async function locksIn(directory: string, boot: string): Promise<{ name: string;
   return locks.flat();
 }
 
-/** The next number of this directory: higher than every one before, and nobody else's. */
+/** Takes the directory's next fence number, which is unique and higher than all earlier ones. */
 async function takeFence(directory: string, caller: Caller | undefined): Promise<JournalWriter> {
   const fences = async () =>
     (await readdir(directory)).flatMap((name) => {
@@ -120,7 +118,7 @@ async function takeFence(directory: string, caller: Caller | undefined): Promise
   };
 }
 
-/** Only one can make it; it is there for its name. */
+/** Creates an empty marker file exclusively. */
 async function makeFile(path: string, caller: Caller | undefined): Promise<void> {
   const handle = await open(path, 'wx', 0o600);
   try {

@@ -13,12 +13,12 @@ beforeEach(async () => {
 afterEach(() => rm(directory, { recursive: true, force: true }));
 
 describe('nodeFiles', () => {
-  it('calls a missing file undefined, not a fault', async () => {
+  it('returns undefined for a missing file', async () => {
     const answers = [nodeFiles.readText(at('none')), nodeFiles.open(at('none')), nodeFiles.mode(at('none'))];
     expect(await Promise.all(answers)).toEqual([undefined, undefined, undefined]);
   });
 
-  it('writes a file with exactly the mode asked for, whatever the umask, and leaves no draft', async () => {
+  it('writes the exact mode regardless of the umask and leaves no temporary file', async () => {
     await nodeFiles.writeAtomically(at('secrets'), 'one', 0o600);
     await nodeFiles.writeAtomically(at('public'), Uint8Array.of(50), 0o666);
     expect([await nodeFiles.mode(at('secrets')), await nodeFiles.mode(at('public'))]).toEqual([0o600, 0o666]);
@@ -26,13 +26,13 @@ describe('nodeFiles', () => {
     expect(await readdir(directory)).toEqual(['public', 'secrets']);
   });
 
-  it('narrows the mode of a file that it replaces', async () => {
+  it('restricts the mode of a replaced file', async () => {
     await nodeFiles.writeAtomically(at('secrets'), 'old', 0o644);
     await nodeFiles.writeAtomically(at('secrets'), 'new', 0o600);
     expect([await nodeFiles.mode(at('secrets')), await nodeFiles.readText(at('secrets'))]).toEqual([0o600, 'new']);
   });
 
-  it('takes the place of a link, and leaves alone what it leads to', async () => {
+  it('replaces a symlink without changing its target', async () => {
     await nodeFiles.writeAtomically(at('of-somebody'), 'his', 0o644);
     await symlink(at('of-somebody'), at('secrets'));
     await nodeFiles.writeAtomically(at('secrets'), 'ours', 0o600);
@@ -43,38 +43,38 @@ describe('nodeFiles', () => {
     expect([await nodeFiles.mode(at('of-somebody')), await nodeFiles.mode(at('secrets'))]).toEqual([0o644, 0o600]);
   });
 
-  it('leaves what was there when it cannot write, and says why', async () => {
+  it('keeps the existing entry and reports the reason when a write fails', async () => {
     await nodeFiles.makeDirectory(at('taken/inside'), 0o700);
     await expect(nodeFiles.writeAtomically(at('taken'), 'x', 0o600)).rejects.toMatchObject({
       code: 'platform/path-wrong',
       exitCode: 4,
-      remedy: `Name a file; ${at('taken')} is a folder.`,
+      remedy: `Give a file path: ${at('taken')} is a directory.`,
       kind: 'operator',
       message: `${at('taken')} cannot be written: it is a directory`,
     });
     expect(await readdir(directory)).toEqual(['taken']);
   });
 
-  it('appends line after line, to a file that only its owner reads', async () => {
+  it('appends lines to a file that only its owner can read', async () => {
     await nodeFiles.appendDurably(at('journal'), 'a\n');
     await nodeFiles.appendDurably(at('journal'), 'b\n');
     expect(await readFile(at('journal'), 'utf8')).toBe('a\nb\n');
     expect(await nodeFiles.mode(at('journal'))).toBe(0o600);
   });
 
-  it('cuts a file', async () => {
+  it('truncates a file', async () => {
     await nodeFiles.appendDurably(at('journal'), 'a\nhalf');
     await nodeFiles.truncate(at('journal'), 2);
     expect(await nodeFiles.readText(at('journal'))).toBe('a\n');
   });
 
-  it('makes directories with the mode asked for, and leaves those that are there alone', async () => {
+  it('creates directories with the requested mode and leaves existing ones unchanged', async () => {
     await nodeFiles.makeDirectory(at('a/b'), 0o700);
     await nodeFiles.makeDirectory(at('a/b'), 0o755);
     expect((await stat(at('a/b'))).mode & 0o777).toBe(0o700);
   });
 
-  it('reads any part of a file, and streams it in chunks', async () => {
+  it('reads any range of a file and streams it in chunks', async () => {
     const content = Uint8Array.from({ length: 700_000 }, (_, index) => index % 251);
     await nodeFiles.writeAtomically(at('uki'), content, 0o644);
     const file = await nodeFiles.open(at('uki'));
@@ -87,7 +87,7 @@ describe('nodeFiles', () => {
     await file.close();
   });
 
-  it('keeps a file open for one who appends often, and each part is there when it says so', async () => {
+  it('keeps a file open for repeated durable appends', async () => {
     const file = await nodeFiles.openAppend(at('leases'));
     await file.appendDurably('one\n');
     expect(await nodeFiles.readText(at('leases'))).toBe('one\n');
@@ -99,16 +99,16 @@ describe('nodeFiles', () => {
     expect(await nodeFiles.readText(at('leases'))).toBe('one\ntwo\nthree\n');
     await expect(nodeFiles.openAppend(at('no/such/place'))).rejects.toMatchObject({
       code: 'platform/path-wrong',
-      remedy: `Make the folder ${at('no/such')} first, or name another place.`,
+      remedy: `Create the directory ${at('no/such')} first, or use another path.`,
     });
-    // A log whose place has gone since is no wrong input.
+    // A log whose directory has disappeared is an I/O failure, not invalid input.
     await expect(nodeFiles.appendDurably(at('no/such/journal'), 'x')).rejects.toMatchObject({ exitCode: 1 });
     await expect(nodeFiles.makeDirectory(at('leases'), 0o700)).rejects.toMatchObject({
       exitCode: 4,
-      remedy: `Name a folder; ${at('leases')} is a file.`,
+      remedy: `Give a directory path: ${at('leases')} is a file.`,
     });
     await expect(nodeFiles.readText(at('leases/below'))).rejects.toMatchObject({
-      remedy: `Name another place: a part of ${at('leases')} is a file and no folder.`,
+      remedy: `Use another path: a component of ${at('leases')} is a file, not a directory.`,
     });
   });
 });

@@ -9,17 +9,18 @@ import { ensureOwnFolder } from './ensure-own-folder.ts';
 import { openFile } from './open-file.ts';
 import { tryFile, tryLog } from './try-file.ts';
 
-/** Read from the disk at once while a file is streamed. */
+/** Read size when streaming a file. */
 const streamChunkBytes = 256 * 1024;
 
 const appending = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
-/** Each write is on the disk when it ends (open(2), O_DSYNC): one way to the system and back instead of two. */
+/** O_DSYNC (open(2)) makes each write durable when it returns, which saves a separate sync call. */
 const appendingDurably = appending | constants.O_DSYNC;
 
 /**
- * The machine's files. Whatever the system refuses is the fault `platform/file-failed`. With a caller root works for them: what is
- * written is theirs, and no link leads root to what is not (fault `platform/link-refused`).
+ * File access on this host. System errors become the fault `platform/file-failed`. With a `caller`, root acts for that
+ * user: new files belong to the user, and links to files that are not theirs are rejected (fault
+ * `platform/link-refused`).
  */
 export const filesFor = (caller?: Caller): Files => ({
   readText: (path) =>
@@ -43,17 +44,17 @@ export const filesFor = (caller?: Caller): Files => ({
       }),
     ),
 
-  mode: (path) => tryFile(path, 'looked at', () => unlessMissing(async () => (await stat(path)).mode & 0o777)),
+  mode: (path) => tryFile(path, 'inspected', () => unlessMissing(async () => (await stat(path)).mode & 0o777)),
 
   makeDirectory: (path, mode) =>
-    tryFile(path, 'made', async () => {
+    tryFile(path, 'created', async () => {
       if (caller !== undefined) return makeFolderFor(caller, path, mode);
       const first = await mkdir(path, { recursive: true, mode });
       if (first !== undefined) await chmod(path, mode);
     }),
 
   ensureOwn: (directory) =>
-    tryFile(directory, 'looked at', async () => unlessMissing(() => ensureOwnFolder(directory, caller))),
+    tryFile(directory, 'inspected', async () => unlessMissing(() => ensureOwnFolder(directory, caller))),
 
   appendDurably: (path, text) =>
     tryLog(path, 'written', () =>
@@ -105,7 +106,7 @@ export const filesFor = (caller?: Caller): Files => ({
     ),
 
   truncate: (path, sizeBytes) =>
-    tryLog(path, 'cut', () =>
+    tryLog(path, 'truncated', () =>
       inFolderOf(caller, path, async (place) => {
         const handle = await openFile(place, constants.O_RDWR | linksOf(caller));
         try {
@@ -119,7 +120,7 @@ export const filesFor = (caller?: Caller): Files => ({
     ),
 });
 
-/** The files of whoever runs this process. */
+/** File access as the user that runs this process. */
 export const nodeFiles: Files = filesFor();
 
 async function openToAppend(caller: Caller | undefined, place: string, flags: number) {
@@ -134,7 +135,7 @@ async function openToAppend(caller: Caller | undefined, place: string, flags: nu
   return { handle, isNew };
 }
 
-/** What is in an open file, of this size and `revision`. */
+/** Wraps an open file handle of known size and `revision`. */
 export function readableFile(handle: FileHandle, sizeBytes: number, revision: string): ReadableFile {
   const read = async (offsetBytes: number, lengthBytes: number) => {
     const bytes = new Uint8Array(lengthBytes);
@@ -162,7 +163,7 @@ export function readableFile(handle: FileHandle, sizeBytes: number, revision: st
   };
 }
 
-/** A new name in a directory survives a power cut only when the directory is flushed too. */
+/** Syncs a directory. A new entry survives a power failure only after this. */
 async function flushDirectory(path: string): Promise<void> {
   const handle = await open(path, 'r');
   try {

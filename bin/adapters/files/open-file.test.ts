@@ -16,8 +16,8 @@ beforeEach(async () => {
 });
 afterEach(() => rm(directory, { recursive: true, force: true }));
 
-describe('a place that another user of this computer has prepared', () => {
-  it('is not waited for and given nothing when a pipe stands where a file should be', async () => {
+describe('a path prepared by another local user', () => {
+  it('rejects a named pipe in place of a file without blocking or writing', async () => {
     execFileSync('mkfifo', [at('journal.jsonl')]);
     const refused = { code: 'platform/no-file', exitCode: 4 };
     const append = () => nodeFiles.appendDurably(at('journal.jsonl'), 'serials');
@@ -27,7 +27,7 @@ describe('a place that another user of this computer has prepared', () => {
     await expect(nodeFiles.readText('/dev/null')).resolves.toBe('');
   });
 
-  it('is no state directory when all may write in it, or in a folder above it', async () => {
+  it('rejects a state directory if it or a parent is world-writable', async () => {
     await mkdir(at('open/state'), { recursive: true, mode: 0o700 });
     await (await lockDirectory(at('open/state'))).release();
     await symlink(at('open/state'), at('link'));
@@ -36,15 +36,15 @@ describe('a place that another user of this computer has prepared', () => {
       await expect(lockDirectory(at(path))).rejects.toMatchObject({
         code: 'platform/folder-open',
         exitCode: 3,
-        remedy: `Look whether all in it is yours, then run: chmod o-w ${at('open')}`,
+        remedy: `Check that everything in it is yours, then run: chmod o-w ${at('open')}`,
       });
-    // Where only the owner of a file may take it away, a folder of ours stays ours; but others may put files there.
+    // The sticky bit protects a subdirectory from replacement, but others can still add files to the sticky directory.
     await chmod(at('open'), 0o1777);
     await expect(ensureOwnFolder(at('open/state'))).resolves.toBeUndefined();
     await expect(ensureOwnFolder(at('open'))).rejects.toMatchObject({ code: 'platform/folder-open' });
   });
 
-  it.runIf(process.getuid?.() === 0)('is no state directory when it is his', async () => {
+  it.runIf(process.getuid?.() === 0)('rejects a state directory that another user owns', async () => {
     await chown(directory, 65_534, 65_534);
     await expect(ensureOwnFolder(directory, { uid: 1000 })).rejects.toMatchObject({ code: 'platform/folder-open' });
     await expect(ensureOwnFolder(directory, { uid: 65_534 })).resolves.toBeUndefined();

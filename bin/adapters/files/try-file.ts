@@ -3,17 +3,17 @@ import { Fault } from '../../../core/fault.ts';
 import { fileFailed, pathWrong } from '../platform-faults.ts';
 import { errorCodeOf, reasonOf } from '../system-error.ts';
 
-/** What to do about a path that can be no file, by the code of the system. */
+/** Remedies for an invalid path, by system error code. */
 const remedies: Readonly<Record<string, (path: string) => string>> = {
-  EISDIR: (path) => `Name a file; ${path} is a folder.`,
-  EEXIST: (path) => `Name a folder; ${path} is a file.`,
-  ENOTDIR: (path) => `Name another place: a part of ${dirname(path)} is a file and no folder.`,
-  ENOENT: (path) => `Make the folder ${dirname(path)} first, or name another place.`,
+  EISDIR: (path) => `Give a file path: ${path} is a directory.`,
+  EEXIST: (path) => `Give a directory path: ${path} is a file.`,
+  ENOTDIR: (path) => `Use another path: a component of ${dirname(path)} is a file, not a directory.`,
+  ENOENT: (path) => `Create the directory ${dirname(path)} first, or use another path.`,
 };
 
 /**
- * What the effect gives. Faults, with the path and what was to be done (`written`, `read`): `platform/path-wrong` for one that
- * can be no file, `platform/file-failed` for all else.
+ * Runs a file operation and converts its errors to faults that name the path and the verb (`written`, `read`):
+ * `platform/path-wrong` for an invalid path, `platform/file-failed` otherwise.
  */
 export async function tryFile<T>(path: string, verb: string, effect: () => Promise<T>): Promise<T> {
   try {
@@ -26,7 +26,10 @@ export async function tryFile<T>(path: string, verb: string, effect: () => Promi
   }
 }
 
-/** The same for a log, which was made when the run began: that its place is gone is no wrong input. Fault `platform/file-failed`. */
+/**
+ * Like `tryFile`, for a log that was created at the start of the run. A path that has since disappeared is not invalid
+ * input, so the fault is always `platform/file-failed`.
+ */
 export async function tryLog<T>(path: string, verb: string, effect: () => Promise<T>): Promise<T> {
   try {
     return await effect();

@@ -1,13 +1,16 @@
 import { readFileSync } from 'node:fs';
 
-/** The person who called root with sudo: what is written belongs to them, in their home. */
+/** The user who invoked sudo. Files are written to their home directory and owned by them. */
 export interface Caller {
   readonly uid: number;
   readonly gid: number;
   readonly home: string;
 }
 
-/** By SUDO_UID and /etc/passwd (sudo(8), passwd(5)); `undefined` when nobody called, or root itself. */
+/**
+ * Finds the invoking user from SUDO_UID and /etc/passwd (sudo(8), passwd(5)). `undefined` without sudo, or if root
+ * invoked it.
+ */
 export function findCaller(
   env: Readonly<Record<string, string | undefined>>,
   ownUid: number | undefined,
@@ -20,7 +23,7 @@ export function findCaller(
       .split('\n')
       .map((line) => line.split(':'))
       .find((fields) => fields[2] === uid) ?? [];
-  // Users of a directory service are not in that file: their home is where root's commands find it by HOME, if sudo kept it.
+  // Directory-service users are not in /etc/passwd. For them HOME applies, which is their home if sudo preserved it.
   if (gid === undefined || home === undefined) return undefined;
   return { uid: Number(uid), gid: Number(gid), home };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseDefaultRoutes } from './interface-facts.ts';
 
 describe('parseDefaultRoutes', () => {
-  it('finds the interfaces with a default route that is up', () => {
+  it('finds interfaces with an active default route', () => {
     const text = [
       'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT',
       'eth0\t00000000\t010200C0\t0003\t0\t0\t100\t00000000\t0\t0\t0',
@@ -15,7 +15,7 @@ describe('parseDefaultRoutes', () => {
     expect([...parseDefaultRoutes(text)]).toEqual(['eth0']);
   });
 
-  it('finds none in no table', () => {
+  it('returns no interfaces for an empty table', () => {
     expect([...parseDefaultRoutes('')]).toEqual([]);
   });
 });

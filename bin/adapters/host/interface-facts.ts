@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-/** Names of the interfaces that a default route of IPv4 goes through, from /proc/net/route (proc_net(5)). */
+/** Returns the interfaces with an IPv4 default route, given the text of /proc/net/route (proc_net(5)). */
 export function parseDefaultRoutes(text: string): ReadonlySet<string> {
   const names = text
     .split('\n')
@@ -14,7 +14,7 @@ export function parseDefaultRoutes(text: string): ReadonlySet<string> {
 /** RTF_UP of <linux/route.h>. */
 const isUp = (flags = '0') => (Number.parseInt(flags, 16) & 1) === 1;
 
-/** What Linux tells of an interface beside its addresses; elsewhere nothing. */
+/** Reads an interface's MTU and whether it is wireless from sysfs. Other systems than Linux report neither. */
 export function readInterfaceFacts(name: string): { readonly mtuBytes?: number; readonly isWireless: boolean } {
   const folder = `/sys/class/net/${name}`;
   const mtuBytes = Number(textOf(`${folder}/mtu`));

@@ -1,16 +1,16 @@
-/** A flag that is set makes V8 refuse its cache of compiled code, which a short command lives on. */
+/** Setting a V8 flag invalidates the compile cache, which short commands depend on, so they finish first. */
 const afterMillis = 2000;
 
 /**
- * Has garbage collected when the heap has grown by half. On a computer with much memory V8 waits until it is four times as large, which
- * is hundreds of megabytes for a thousand machines.
+ * Makes V8 collect garbage once the heap has grown by 50%. With plenty of memory V8 otherwise waits for fourfold
+ * growth, which is hundreds of megabytes for a thousand machines.
  */
 export function limitHeapGrowth(): void {
   setTimeout(() => {
-    // What is written under the new flags no start could use.
+    // Flush first: a cache written under the new flags would be unusable at the next start.
     process.getBuiltinModule('node:module').flushCompileCache();
     process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=50 --expose-gc');
-    // The next limit was set by the old rule, and only a collection sets it anew.
+    // The current heap limit was computed with the old setting; only a collection recomputes it.
     process.getBuiltinModule('node:vm').runInNewContext('gc()');
   }, afterMillis).unref();
 }

@@ -3,7 +3,7 @@ import { millis, minutes } from '../../../core/values/millis.ts';
 import { nodeClock } from './node-clock.ts';
 
 describe('nodeClock', () => {
-  it('wakes at once when the signal aborts, before or during the sleep', async () => {
+  it('wakes immediately when the signal aborts before or during the sleep', async () => {
     await nodeClock.sleep(minutes(60), AbortSignal.abort());
     const waking = new AbortController();
     const sleep = nodeClock.sleep(minutes(60), waking.signal);
@@ -11,7 +11,7 @@ describe('nodeClock', () => {
     await expect(sleep).resolves.toBeUndefined();
   });
 
-  it('does not take a span longer than a timer holds for none', async () => {
+  it('does not return early when the duration exceeds the timer limit', async () => {
     const waking = new AbortController();
     let isAwake = false;
     const sleep = nodeClock.sleep(millis(2 ** 40), waking.signal).then(() => {

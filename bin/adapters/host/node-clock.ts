@@ -1,10 +1,10 @@
 import type { Clock } from '../../../core/ports.ts';
 import { millis } from '../../../core/values/millis.ts';
 
-/** The longest span that a timer of Node holds; a longer one would fire at once. */
+/** Node's maximum timer delay. A longer one would fire immediately. */
 const longestTimer = 2 ** 31 - 1;
 
-/** The machine's clock. `sleep` keeps the process alive while it lasts. */
+/** The system clock. `sleep` keeps the process alive. */
 export const nodeClock: Clock = {
   now: () => new Date(),
   monotonic: () => millis(performance.now()),

@@ -8,8 +8,8 @@ afterEach(async () => {
   await Promise.all(open.splice(0).map((one) => one.close()));
 });
 
-describe('UDP of nodeNetwork', () => {
-  it('brings a datagram to its receiver, with the sender’s address and port', async () => {
+describe('nodeNetwork UDP', () => {
+  it('delivers a datagram with the sender’s address and port', async () => {
     const received = Promise.withResolvers<unknown>();
     const to = await udp({ onMessage: (bytes, from) => received.resolve([[...bytes], from]) });
     const from = await udp();
@@ -17,13 +17,13 @@ describe('UDP of nodeNetwork', () => {
     expect(await received.promise).toEqual([[1, 2], from.local]);
   });
 
-  it('lets two sockets share a port only when both say so', async () => {
+  it('shares a port only when both sockets allow it', async () => {
     const first = await udp({ shared: true });
     await expect(udp({ shared: true, port: first.local.port })).resolves.toBeDefined();
     await expect(udp({ port: first.local.port })).rejects.toMatchObject({ code: 'platform/port-taken' });
   });
 
-  it('has room on one port for all broadcasts and for what is sent to one address', async () => {
+  it('binds a broadcast socket and a unicast socket to the same port', async () => {
     const heard: string[] = [];
     const received = Promise.withResolvers<undefined>();
     const onUnicast = () => {
@@ -43,22 +43,22 @@ describe('UDP of nodeNetwork', () => {
     expect(heard).toEqual(['unicast']);
   });
 
-  it('names the process that has a port already', async () => {
+  it('names the process that holds a port', async () => {
     const { local } = await udp();
     await expect(udp({ port: local.port })).rejects.toMatchObject({
       code: 'platform/port-taken',
       exitCode: 1,
       message: expect.stringMatching(
-        new RegExp(`^UDP port ${local.port} on 127.0.0.1 is taken by .+ \\(pid ${process.pid}\\)$`),
+        new RegExp(`^UDP port ${local.port} on 127.0.0.1 is in use by .+ \\(pid ${process.pid}\\)$`),
       ) as string,
     });
   });
 
-  it('says when the address is not one of this machine', async () => {
+  it('reports an address that this host does not have', async () => {
     await expect(udp({ address: '192.0.2.200' })).rejects.toMatchObject({ code: 'platform/address-missing' });
   });
 
-  it('frees the port when it is closed, and outlives what cannot be sent', async () => {
+  it('survives send errors and frees the port on close', async () => {
     const socket = await udp();
     socket.send(Uint8Array.of(1), { address: '127.0.0.1', port: 0 });
     socket.send(new Uint8Array(70_000), { address: '127.0.0.1', port: 9 });
@@ -68,8 +68,8 @@ describe('UDP of nodeNetwork', () => {
   });
 });
 
-describe('HTTP of nodeNetwork', () => {
-  it('sends a body in chunks, tells what left, and keeps the connection', async () => {
+describe('nodeNetwork HTTP', () => {
+  it('streams a body, reports the bytes sent and keeps the connection alive', async () => {
     const chunks = [new Uint8Array(100_000).fill(1), new Uint8Array(50_000).fill(2)];
     const finished = Promise.withResolvers<number>();
     const listener = await http({
@@ -91,7 +91,7 @@ describe('HTTP of nodeNetwork', () => {
     expect(response.headers.get('content-length')).toBe('150000');
   });
 
-  it('waits for a slow client instead of reading ahead, and notices when it goes away', async () => {
+  it('applies backpressure for a slow client and detects its disconnect', async () => {
     const finished = Promise.withResolvers<number>();
     let produced = 0;
     async function* endless() {
@@ -112,7 +112,7 @@ describe('HTTP of nodeNetwork', () => {
     expect(produced).toBeLessThan(200);
   });
 
-  it('ends the connection when a body is shorter than was promised, instead of letting the client wait', async () => {
+  it('closes the connection when the body is shorter than Content-Length', async () => {
     const finished = Promise.withResolvers<number>();
     const listener = await http({
       status: 200,
@@ -125,7 +125,7 @@ describe('HTTP of nodeNetwork', () => {
     expect(await finished.promise).toBe(400);
   });
 
-  it('answers 500 when the answer fails, and lives on', async () => {
+  it('returns 500 and keeps serving when the handler throws', async () => {
     const listener = await nodeNetwork.serveHttp({ address: '127.0.0.1', port: 0 }, () =>
       Promise.reject(new Error('x')),
     );
@@ -134,7 +134,7 @@ describe('HTTP of nodeNetwork', () => {
     expect((await fetch(urlOf(listener))).status).toBe(500);
   });
 
-  it('hands the path over as it was sent', async () => {
+  it('passes the request path unchanged', async () => {
     const paths: string[] = [];
     const listener = await nodeNetwork.serveHttp({ address: '127.0.0.1', port: 0 }, async ({ path, remoteAddress }) => {
       paths.push(`${remoteAddress} ${path}`);
@@ -150,7 +150,7 @@ describe('HTTP of nodeNetwork', () => {
     expect(paths).toEqual(['127.0.0.1 //a/../b?c']);
   });
 
-  it('names the process that has a port already', async () => {
+  it('names the process that holds a port', async () => {
     const { local } = await http({ status: 200, headers: {} });
     await expect(nodeNetwork.serveHttp(local, () => Promise.reject(new Error()))).rejects.toMatchObject({
       code: 'platform/port-taken',
@@ -159,8 +159,8 @@ describe('HTTP of nodeNetwork', () => {
   });
 });
 
-describe('interfaces of nodeNetwork', () => {
-  it('are those of this machine, with their IPv4 addresses and what tells whether they lead elsewhere', () => {
+describe('nodeNetwork interfaces', () => {
+  it('lists the host interfaces with their IPv4 addresses and routing facts', () => {
     expect(nodeNetwork.interfaces()).toContainEqual({
       name: 'lo',
       ipv4: [{ address: '127.0.0.1', prefixLength: 8 }],

@@ -2,7 +2,7 @@ import { networkInterfaces } from 'node:os';
 import type { Network, NetworkInterface } from '../../../core/ports.ts';
 import { readDefaultRoutes, readInterfaceFacts } from './interface-facts.ts';
 
-/** The machine's network. What opens ports is loaded by the first one. */
+/** The host's network. The socket modules are loaded on first use. */
 export const nodeNetwork: Network = {
   interfaces,
   openUdp: async (options) => (await import('../sockets/udp/open-udp.ts')).openUdp(options),

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { nodeProcesses, startTimeOf } from './node-processes.ts';
 
-it('a process has ended when nobody has its PID any more, or somebody who started later, and never when it cannot be seen', async () => {
+it('reports a process as ended if its PID is gone or reused, but not if it cannot be observed', async () => {
   const own = await nodeProcesses.own();
   const nameOf = async (pid = 0) => own?.replace(/-\d+-\d+$/, `-${pid}-${await startTimeOf(pid)}`) ?? '';
   const child = spawn('sleep', ['60']);
@@ -13,7 +13,7 @@ it('a process has ended when nobody has its PID any more, or somebody who starte
   await once(child, 'close');
   expect(await nodeProcesses.hasEnded(name)).toBe(true);
   expect(await nodeProcesses.hasEnded(own?.replace(/\d+$/, '1') ?? '')).toBe(true);
-  // Another computer, another start of this one, another container.
+  // Another host, another boot of this host, another container.
   const [boot = '', space = '', ...rest] = name.split('-');
   for (const elsewhere of [
     ['0123456789ab', space, ...rest],

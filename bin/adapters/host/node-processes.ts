@@ -4,7 +4,10 @@ import { errorCodeOf } from '../system-error.ts';
 
 const nameForm = /^([0-9a-f]+)-(\d+)-(\d+)-(\d+)$/;
 
-/** By start of the computer, PID namespace, PID and time of start: a PID alone is used again, and is another process in each container. */
+/**
+ * Identifies a process by boot ID, PID namespace, PID and start time. A PID alone is reused, and means a different
+ * process in each container.
+ */
 export const nodeProcesses: Processes = {
   async own() {
     const [place, startTime] = [await placeOf(), await startTimeOf(process.pid)];
@@ -18,7 +21,7 @@ export const nodeProcesses: Processes = {
     } catch (thrown) {
       if (errorCodeOf(thrown) === 'ESRCH') return true;
     }
-    // Those of other users may be hidden, which is no sign of their end.
+    // Other users' processes may be hidden, so a missing start time does not prove an exit.
     const startTimeNow = await startTimeOf(Number(pid));
     return startTimeNow !== undefined && startTimeNow !== startTime;
   },
@@ -30,15 +33,17 @@ async function placeOf(): Promise<string | undefined> {
   return boot === '0' || number === undefined ? undefined : `${boot}-${number}`;
 }
 
-/** When a process started, in ticks since the machine did: field 22 of /proc/PID/stat; `undefined` when it runs no more. */
+/**
+ * Returns a process's start time in ticks since boot (field 22 of /proc/PID/stat), or `undefined` if it is not running.
+ */
 export async function startTimeOf(pid: number): Promise<string | undefined> {
   const text = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => undefined);
-  // The second field is the command in brackets and may hold blanks and brackets itself.
+  // The second field is the command in parentheses, which may itself contain spaces and parentheses.
   const [state, ...rest] = text?.slice(text.lastIndexOf(')') + 2).split(' ') ?? [];
   return state === 'Z' ? undefined : rest[18];
 }
 
-/** Differs from one start of the machine to the next; `0` where nobody can tell. */
+/** Returns a short form of the kernel's boot ID, or `0` if it is unavailable. */
 export async function bootMark(): Promise<string> {
   const id = await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '0');
   return id.replaceAll(/[^0-9a-f]/g, '').slice(0, 12);

@@ -12,33 +12,33 @@ const program = `
     return new Map([['asked', question]]);
   });`;
 
-describe('a thread', { timeout: 60_000 }, () => {
+describe('openThread', { timeout: 60_000 }, () => {
   const thread = openThread(new URL(`data:text/javascript,${encodeURIComponent(program)}`));
   afterEach(() => thread.close());
 
-  it('gives each question its own answer, also behind one that has none, and fails that one when it is closed', async () => {
+  it('matches responses to concurrent requests and rejects pending ones on close', async () => {
     const open = thread.ask('never').catch(String);
     expect(await Promise.all([thread.ask(1), thread.ask(2n)])).toEqual([
       new Map([['asked', 1]]),
       new Map([['asked', 2n]]),
     ]);
     await thread.close();
-    expect(await open).toMatch(/ended without an answer/);
+    expect(await open).toMatch(/exited without a response/);
   });
 
-  it('holds nobody up while it is blocked', async () => {
+  it('does not block the main thread', async () => {
     const gate = new Int32Array(new SharedArrayBuffer(4));
     const blocked = thread.ask(gate);
     while (Atomics.notify(gate, 0) === 0) await new Promise(setImmediate);
     expect(await blocked).toBe('ok');
   });
 
-  it('passes on what was thrown, and that an answer cannot be copied', async () => {
+  it('propagates thrown errors and responses that cannot be cloned', async () => {
     await expect(thread.ask('throw')).rejects.toThrow('no such thing');
     await expect(thread.ask('function')).rejects.toThrow(/could not be cloned/);
   });
 
-  it('says what it has died of, and begins anew with the next question', async () => {
+  it('reports why the worker died and restarts it on the next request', async () => {
     await expect(thread.ask('die')).rejects.toThrow('out of luck');
     expect(await thread.ask(3)).toEqual(new Map([['asked', 3]]));
   });

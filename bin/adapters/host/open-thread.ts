@@ -1,21 +1,24 @@
 import { parentPort, Worker } from 'node:worker_threads';
 
-/** A module that runs beside this one and answers questions, several at a time. Both are copied, and so are plain data. */
+/** A worker thread that handles concurrent requests. Requests and responses are cloned, so both must be plain data. */
 export interface Thread {
-  /** Rejects with what was thrown there, and when the thread has ended before it answered. */
+  /** Rejects with the error thrown in the worker, or if the worker exits before it responds. */
   ask(question: unknown): Promise<unknown>;
   close(): Promise<void>;
 }
 
 type Answer = { readonly id: number } & ({ readonly value: unknown } | { readonly thrown: unknown });
 
-/** The thread of a module that calls `serveThread`. It begins with the first question, and anew with the first after its end. */
+/**
+ * Opens a worker for a module that calls `serveThread`. It starts on the first request, and restarts on the first one
+ * after it exits.
+ */
 export function openThread(module: URL): Thread {
   const waiting = new Map<number, PromiseWithResolvers<unknown>>();
   let asked = 0;
   let worker: Worker | undefined;
   const start = () => {
-    let why: unknown = new Error('the thread has ended without an answer');
+    let why: unknown = new Error('the worker thread exited without a response');
     return new Worker(module)
       .on('message', (answer: Answer) => {
         const asker = waiting.get(answer.id);
@@ -46,7 +49,7 @@ export function openThread(module: URL): Thread {
   };
 }
 
-/** Answers the questions of whoever has opened this thread, until he closes it. */
+/** Handles the parent's requests until it closes this thread. */
 export function serveThread(answer: (question: never) => Promise<unknown>): void {
   const tell = (told: Answer) => parentPort?.postMessage(told);
   parentPort?.on('message', ({ id, question }: { id: number; question: never }) => {

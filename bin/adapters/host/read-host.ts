@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { portHolder } from '../sockets/port-holder.ts';
 import { nodeProcesses } from './node-processes.ts';
 
-/** What only this host can tell; what it does not tell is absent. Linux. */
+/** Readers for facts about this Linux host. A fact that is unavailable is `undefined`. */
 export const readHost = {
   name: hostname(),
   portHolder,
@@ -17,7 +17,7 @@ export const readHost = {
     return about === undefined ? undefined : about.bavail * about.bsize;
   },
 
-  /** What systemd knows of the clock. */
+  /** Whether systemd reports the clock as NTP-synchronized. */
   async isClockSynchronized(): Promise<boolean | undefined> {
     const said = await outputOf('timedatectl', ['show', '--property=NTPSynchronized', '--value']);
     return said === 'yes' || said === 'no' ? said === 'yes' : undefined;
@@ -26,7 +26,7 @@ export const readHost = {
 
 export type ReadHost = typeof readHost;
 
-/** What a program of the system prints; `undefined` when it is not there, fails, or takes too long. */
+/** Returns a system program's stdout, or `undefined` if it is missing, fails or times out. */
 async function outputOf(program: string, args: readonly string[]): Promise<string | undefined> {
   const { execa } = await import('execa');
   const { failed, stdout } = await execa(program, args, { reject: false, timeout: 5000, stdin: 'ignore' });

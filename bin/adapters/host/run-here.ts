@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
 /**
- * Runs this program with these words on the terminal of this process, as if they had been typed there. Gives its exit code; 128
- * and more when a signal ended it.
+ * Runs Rackwright with these arguments on the current terminal. Returns its exit code, 128 or more if a signal killed
+ * it.
  */
 export async function runHere(words: readonly string[]): Promise<number> {
   const [node, program = ''] = process.argv;

@@ -1,7 +1,7 @@
 import type { RunProgram } from '../../../core/ports.ts';
 import type { Caller } from './find-caller.ts';
 
-/** Starts programs with the rights of the person who called: what a rack file names is not root's to run for others. */
+/** Runs programs as the user who invoked sudo, so that a program named in a rack file does not run as root. */
 export const runProgramFor =
   (caller: Caller | undefined): RunProgram =>
   async ({ argv: [program = '', ...args], directory, input, env, onOutput }, signal) => {
@@ -19,7 +19,7 @@ export const runProgramFor =
     if (onOutput !== undefined) child.stdout.setEncoding('utf8').on('data', (text: string) => onOutput(text, answer));
     const result = await child;
     const { exitCode, all } = result;
-    // One that could not be started has printed nothing.
+    // A program that failed to start has no output, so report the spawn error.
     return {
       exitCode,
       output: all === '' && result.failed && exitCode === undefined ? (result.shortMessage ?? '') : all,

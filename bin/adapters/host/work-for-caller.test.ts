@@ -9,27 +9,27 @@ import { type Caller, findCaller } from './find-caller.ts';
 
 const passwd = 'root:x:0:0:root:/root:/bin/bash\nalice:x:1000:100:Alice,,,:/home/alice:/bin/bash\n';
 
-describe('whom root works for', () => {
-  it('is the person who called sudo, with their home', () => {
+describe('findCaller', () => {
+  it('returns the user who invoked sudo, with their home directory', () => {
     expect(findCaller({ SUDO_UID: '1000' }, 0, () => passwd)).toEqual({ uid: 1000, gid: 100, home: '/home/alice' });
   });
 
   it.each([
-    ['root itself', {}, 0],
-    ['root who called sudo', { SUDO_UID: '0' }, 0],
-    ['a user who has such a variable', { SUDO_UID: '1000' }, 1001],
-    ['nobody that the system knows', { SUDO_UID: '1234' }, 0],
-  ])('is nobody else for %s', (_who, env, uid) => {
+    ['root without sudo', {}, 0],
+    ['root invoking sudo', { SUDO_UID: '0' }, 0],
+    ['a non-root user with SUDO_UID set', { SUDO_UID: '1000' }, 1001],
+    ['an unknown SUDO_UID', { SUDO_UID: '1234' }, 0],
+  ])('returns undefined for %s', (_who, env, uid) => {
     expect(findCaller(env, uid, () => passwd)).toBeUndefined();
   });
 });
 
-/** Where the tests run without root, the caller is the one who runs them: then only the links are judged. */
+/** Without root, the caller is the user running the tests, so only the handling of links is tested. */
 const isRoot = process.getuid?.() === 0;
 const uid = isRoot ? 65_534 : (process.getuid?.() ?? 0);
 const caller: Caller = { uid, gid: isRoot ? 65_534 : (process.getgid?.() ?? 0), home: '/nonexistent' };
 
-describe('what root writes for the person who called', () => {
+describe('file access under sudo', () => {
   const files = filesFor(caller);
   const largeFiles = largeFilesFor(caller);
   let home: string;
@@ -46,7 +46,7 @@ describe('what root writes for the person who called', () => {
     for (const folder of [home, roots]) await rm(folder, { recursive: true, force: true });
   });
 
-  it('belongs to them: folders, journal, configs, images and the lock', async () => {
+  it('gives directories, journal, configs, images and the lock to the invoking user', async () => {
     const state = join(home, '.local/state/rackwright/rack-7');
     await files.makeDirectory(state, 0o700);
     await files.appendDurably(join(state, 'events.jsonl'), 'one\n');
@@ -65,7 +65,7 @@ describe('what root writes for the person who called', () => {
     await lock.release();
   });
 
-  it.runIf(isRoot)('goes through no link into a folder that is not theirs', async () => {
+  it.runIf(isRoot)('does not follow a link into another user’s directory', async () => {
     await symlink(roots, join(home, 'state'));
     const refused = { code: 'platform/link-refused' };
     await expect(files.makeDirectory(join(home, 'state/rack-7'), 0o700)).rejects.toMatchObject(refused);
@@ -75,7 +75,7 @@ describe('what root writes for the person who called', () => {
     expect(await readdir(roots)).toEqual(['shadow']);
   });
 
-  it.runIf(isRoot)('reads, appends to and gives away no file of root that a link leads to', async () => {
+  it.runIf(isRoot)('does not read, append to or chown a root-owned file through a link', async () => {
     await symlink(join(roots, 'shadow'), join(home, 'journal.jsonl'));
     await expect(files.readText(join(home, 'journal.jsonl'))).rejects.toMatchObject({ code: 'platform/link-refused' });
     await expect(files.appendDurably(join(home, 'journal.jsonl'), 'mine')).rejects.toThrow();
@@ -89,7 +89,7 @@ describe('what root writes for the person who called', () => {
     ]);
   });
 
-  it('follows links of theirs to what is theirs, such as an image of another name', async () => {
+  it('follows links to the user’s own files', async () => {
     await mkdir(join(home, 'images'));
     await writeFile(join(home, 'images/talos-1.13.efi'), 'UKI');
     await chmod(join(home, 'images/talos-1.13.efi'), 0o644);

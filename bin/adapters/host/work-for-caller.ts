@@ -7,14 +7,14 @@ import { errorCodeOf } from '../system-error.ts';
 import type { Caller } from './find-caller.ts';
 
 /**
- * Root works in folders that another user can change at any moment, so a link there may lead root to a file that is not
- * theirs. What counts is what was opened, not what a path said before: the system tells it for each descriptor.
+ * The path of an open descriptor. Root works in directories that the invoking user can change at any time, so a link
+ * could lead it to another user's file. Checks therefore apply to what was opened, not to the path.
  */
 const placeOf = (handle: FileHandle) => `/proc/self/fd/${handle.fd}`;
 
 /**
- * Hands `effect` the path of a file to write, in a folder that cannot be exchanged any more. Links to folders of the caller are
- * followed, others are not: fault `platform/link-refused`.
+ * Calls `effect` with a path to the file whose directory can no longer be replaced. Follows links only to the caller's
+ * own directories; otherwise fault `platform/link-refused`.
  */
 export async function inFolderOf<T>(
   caller: Caller | undefined,
@@ -30,7 +30,7 @@ export async function inFolderOf<T>(
   }
 }
 
-/** The folder itself, for as long as the handle is open at `place`. */
+/** Opens a directory. `place` refers to that same directory until `close` is called. */
 export async function holdFolder(caller: Caller | undefined, path: string) {
   if (caller === undefined) return { place: path, close: async () => undefined };
   const folder = await openFolder(caller, resolve(path));
@@ -45,12 +45,12 @@ async function openFolder({ uid }: Caller, path: string): Promise<FileHandle> {
   throw linkRefused({ path });
 }
 
-/** A flag of open(2): what root writes for somebody is no link. */
+/** The open(2) flag that stops root from writing through a symlink on the caller's behalf. */
 export const linksOf = (caller: Caller | undefined): number => (caller === undefined ? 0 : constants.O_NOFOLLOW);
 
 /**
- * Gives what root has made to the caller. A file of root with a second name (hard link) may be one that only root may write: fault
- * `platform/link-refused`.
+ * Changes the owner of a root-owned file to the caller. A file with another hard link may be one that only root may
+ * write, and is rejected with fault `platform/link-refused`.
  */
 export async function giveTo(caller: Caller | undefined, handle: FileHandle): Promise<void> {
   if (caller === undefined) return;
@@ -60,7 +60,10 @@ export async function giveTo(caller: Caller | undefined, handle: FileHandle): Pr
   await handle.chown(caller.uid, caller.gid);
 }
 
-/** What root reads for the caller through a link has to be readable to them, too. Fault `platform/link-refused`. */
+/**
+ * Opens a file for reading. If a link leads to it, the caller must be able to read it too. Fault
+ * `platform/link-refused`.
+ */
 export async function openToRead(caller: Caller | undefined, path: string): Promise<FileHandle> {
   const handle = await openFile(path, constants.O_RDONLY);
   if (caller === undefined) return handle;
@@ -71,7 +74,7 @@ export async function openToRead(caller: Caller | undefined, path: string): Prom
   throw linkRefused({ path });
 }
 
-/** A folder and those above it, each the caller's when it is made here. */
+/** Creates a directory and its missing parents, owned by the caller. */
 export async function makeFolderFor(caller: Caller, path: string, mode: number): Promise<void> {
   const above = dirname(path);
   if ((await isFolder(above)) === undefined) await makeFolderFor(caller, above, mode);

@@ -4,10 +4,10 @@ import { execa } from 'execa';
 import type { NodeWorld } from '../../../node-agent/node-world.ts';
 import { errorCodeOf } from '../system-error.ts';
 
-/** Words are English, and LVM makes its device nodes itself: there may be no udev that would answer it. */
+/** Forces English output, and makes LVM create its device nodes itself, because udev may not be running. */
 const env = { LC_ALL: 'C', DM_DISABLE_UDEV: '1', LVM_SUPPRESS_FD_WARNINGS: '1' };
 
-/** The node on which this process runs, as root. */
+/** Access to the node that this process runs on, as root. */
 export const thisNode: NodeWorld = {
   async run(program, args, within) {
     const options = { reject: false, timeout: within, killSignal: 'SIGKILL', stdin: 'ignore', env } as const;

@@ -1,18 +1,20 @@
 import { readFile, readlink } from 'node:fs/promises';
 import { parseSocketTable, type SocketRow } from './port-holder.ts';
 
-/** The first descriptor that a service manager hands over (sd_listen_fds(3)). */
+/** The first descriptor passed by socket activation (sd_listen_fds(3)). */
 const firstDescriptor = 3;
 
 interface Inherited {
   readonly descriptor: number;
   readonly protocol: 'UDP' | 'TCP';
-  /** FileDescriptorName= of the socket unit: by our convention the interface that it is bound to. */
+  /** The socket unit's FileDescriptorName=. By Rackwright's convention, the interface that the socket is bound to. */
   readonly interface: string;
   readonly port: number;
 }
 
-/** What LISTEN_PID, LISTEN_FDS and LISTEN_FDNAMES say: the name of each descriptor; none when they are for another process. */
+/**
+ * Parses LISTEN_PID, LISTEN_FDS and LISTEN_FDNAMES into named descriptors. Empty if they are meant for another process.
+ */
 export function parseListenEnvironment(
   env: Readonly<Record<string, string | undefined>>,
   pid: number,
@@ -26,8 +28,8 @@ export function parseListenEnvironment(
 let found: Promise<Inherited[]> | undefined;
 
 /**
- * A socket that the service manager made for this interface and port, with the right to it that this process need not
- * have. Each is given away once, and belongs to whoever took it; `undefined` when there is none (any more).
+ * Takes the socket that the service manager opened for this interface and port, so that this process needs no privilege
+ * for it. Each socket is returned once and then belongs to the caller. `undefined` if none is left.
  */
 export async function takeInherited(
   protocol: 'UDP' | 'TCP',
@@ -43,7 +45,7 @@ export async function takeInherited(
   return at < 0 ? undefined : sockets.splice(at, 1)[0]?.descriptor;
 }
 
-/** Which ports they have tells /proc/net: to ask the socket itself, it would have to be taken over first. */
+/** Looks up the inherited sockets' ports in /proc/net. Querying a socket directly would require adopting it first. */
 async function findInherited(): Promise<Inherited[]> {
   const listed = parseListenEnvironment(process.env, process.pid);
   if (listed.length === 0) return [];

@@ -2,7 +2,7 @@ import { addressMissing, type PortDetails, portForbidden, portTaken } from '../p
 import { errorCodeOf } from '../system-error.ts';
 import { portHolder } from './port-holder.ts';
 
-/** Why a port could not be opened, as the fault that names who can do what about it; other errors come back unchanged. */
+/** Converts a bind error to a fault with a remedy. Returns other errors unchanged. */
 export async function openPortFault(cause: unknown, details: PortDetails): Promise<unknown> {
   switch (errorCodeOf(cause)) {
     case 'EADDRINUSE': {

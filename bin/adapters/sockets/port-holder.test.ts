@@ -8,7 +8,7 @@ let socket: UdpSocket | undefined;
 afterEach(() => socket?.close());
 
 describe('portHolder', () => {
-  it('reads the socket tables of the kernel', () => {
+  it('parses the kernel’s socket tables', () => {
     const text = [
       '  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode',
       '   0: 0100007F:1F90 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 91742 1 0000000000000000',
@@ -26,7 +26,7 @@ describe('portHolder', () => {
     expect(await portHolder('UDP', socket.local.port)).toMatchObject({ pid: process.pid });
   });
 
-  it('finds nobody where nobody is', async () => {
+  it('returns undefined for a free port', async () => {
     socket = await openUdp({ address: '127.0.0.1', port: 0, onMessage: () => undefined });
     const { port } = socket.local;
     await socket.close();
@@ -38,16 +38,16 @@ describe('openPortFault', () => {
   const details = { protocol: 'UDP', address: '10.0.0.2', port: 67 } as const;
   const systemError = (code: string) => Object.assign(new Error(code), { code });
 
-  it('names the privilege that is missing', async () => {
+  it('names the missing privilege', async () => {
     expect(await openPortFault(systemError('EACCES'), details)).toMatchObject({
       code: 'platform/port-forbidden',
       exitCode: 1,
-      message: 'This user may not open UDP port 67 on 10.0.0.2',
+      message: 'Permission denied opening UDP port 67 on 10.0.0.2',
       remedy: expect.stringContaining('CAP_NET_BIND_SERVICE') as string,
     });
   });
 
-  it('leaves what it does not know as it is', async () => {
+  it('returns unknown errors unchanged', async () => {
     const cause = systemError('EMFILE');
     expect(await openPortFault(cause, details)).toBe(cause);
   });

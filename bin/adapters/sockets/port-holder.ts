@@ -31,8 +31,8 @@ export function parseSocketTable(text: string): SocketRow[] {
 }
 
 /**
- * Who holds a port, such as `dnsmasq (pid 812)`; `undefined` when nobody does, or when this user may not look. Linux only:
- * sockets of the port in /proc/net, then the process with one of them among its open files.
+ * Finds the process that holds a port, or `undefined` if there is none or this user cannot inspect it. Linux only:
+ * looks up the port's sockets in /proc/net, then searches the processes' open files for them.
  */
 export async function portHolder(protocol: 'UDP' | 'TCP', port: number): Promise<PortHolder | undefined> {
   const table = protocol.toLowerCase();
@@ -51,13 +51,13 @@ export async function portHolder(protocol: 'UDP' | 'TCP', port: number): Promise
   return undefined;
 }
 
-/** What was started, without folders and arguments: the name of the process itself may be that of a thread. */
+/** Returns the program name from the command line. The process name itself may be that of a thread. */
 async function programOf(pid: string): Promise<string> {
   const [program = '', script = ''] = (await textOf(`/proc/${pid}/cmdline`)).split('\0').map((word) => basename(word));
   if (program === '') return 'a process';
   return /^(node|python|perl|ruby|bash|sh)[\d.]*$/.test(program) && script !== '' ? `${program} ${script}` : program;
 }
 
-/** Processes come and go while they are looked at, so what is gone is empty. */
+/** Processes can exit during the scan, so a missing file reads as empty. */
 const textOf = (path: string) => readFile(path, 'utf8').catch(() => '');
 const namesIn = (path: string) => readdir(path).catch(() => []);

@@ -4,10 +4,10 @@ import { httpUnanswered } from '../../platform-faults.ts';
 import { getUnverified } from './ask-unverified.ts';
 
 const patience = seconds(5);
-/** What is asked for in this way is small: a token, a header, a list. */
+/** Response size limit. This client is for small responses such as tokens, headers and lists. */
 const mostBytes = 1_000_000;
 
-/** Asks with the platform's own HTTP client; redirects are followed. */
+/** Sends a request with `fetch`, following redirects. */
 export const askHttp: AskHttp = async ({ method, url, headers = {}, anyCertificate = false }, signal) => {
   const late = AbortSignal.timeout(patience);
   try {
@@ -23,6 +23,6 @@ export const askHttp: AskHttp = async ({ method, url, headers = {}, anyCertifica
 
 function reasonOf(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
-  if (thrown.name === 'TimeoutError') return `no answer within ${patience / 1000} s`;
+  if (thrown.name === 'TimeoutError') return `timed out after ${patience / 1000}s`;
   return thrown.cause instanceof Error ? thrown.cause.message : thrown.message;
 }

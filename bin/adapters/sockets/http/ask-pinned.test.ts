@@ -8,7 +8,7 @@ import { maintenanceIdentity } from '../../../../simulator/sim-pki.ts';
 import { nodeClock } from '../../host/node-clock.ts';
 import { askPinned } from './ask-pinned.ts';
 
-it('askPinned says nothing to a server before it has shown the certificate that was given', async () => {
+it('askPinned sends no request until the server presents the pinned certificate', async () => {
   const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
   const heard: string[] = [];
   const server = createServer(identity, (request, response) => {

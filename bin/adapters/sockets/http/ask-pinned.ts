@@ -5,10 +5,10 @@ import { seconds } from '../../../../core/values/millis.ts';
 import { certificateUnknown, httpUnanswered } from '../../platform-faults.ts';
 import { readAnswer } from './read-answer.ts';
 
-/** A management controller is a slow computer. */
+/** BMCs are slow to respond. */
 const patience = seconds(30);
 
-/** The connection is made and its certificate looked at first; only then is there a request. */
+/** Sends an HTTPS request, but only after connecting and verifying the server's certificate. */
 export const askPinned: AskPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
   const either = AbortSignal.any([AbortSignal.timeout(patience), signal]);
   const unanswered = (cause: unknown) =>
@@ -40,7 +40,7 @@ export const askPinned: AskPinned = async ({ method, url, headers = {}, body, ce
 const connectTo = ({ hostname, port }: URL, signal: AbortSignal): Promise<TLSSocket> =>
   new Promise((resolve, reject) => {
     const socket = connect({ host: hostname, port: port === '' ? 443 : Number(port), rejectUnauthorized: false });
-    const onAbort = () => socket.destroy(new Error('no answer in time'));
+    const onAbort = () => socket.destroy(new Error('timed out'));
     signal.addEventListener('abort', onAbort, { once: true });
     if (signal.aborted) onAbort();
     socket.once('secureConnect', () => {

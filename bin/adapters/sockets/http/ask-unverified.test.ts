@@ -15,7 +15,7 @@ afterEach(async () => {
   }
 });
 
-/** With a certificate that nobody vouches for. */
+/** Starts a server with a self-signed certificate. */
 async function serve(answer: RequestListener): Promise<string> {
   const server = createServer(await maintenanceIdentity(['127.0.0.1'], nodeClock), answer).listen(0, '127.0.0.1');
   servers.push(server);
@@ -25,8 +25,8 @@ async function serve(answer: RequestListener): Promise<string> {
 
 const { signal } = new AbortController();
 
-describe('askHttp of a server with any certificate', () => {
-  it('gives the answer, and follows no redirect', async () => {
+describe('askHttp with anyCertificate', () => {
+  it('returns the response without following redirects', async () => {
     const url = await serve((_request, response) => {
       response
         .writeHead(301, { location: 'https://elsewhere.invalid/', 'X-Is': 'a' })
@@ -36,12 +36,12 @@ describe('askHttp of a server with any certificate', () => {
     expect(answer).toMatchObject({ status: 301, headers: { 'x-is': 'a' }, text: '{"RedfishVersion":"1.15.0"}' });
   });
 
-  it('is asked for: without it such a certificate is refused', async () => {
+  it('rejects an untrusted certificate unless the option is set', async () => {
     const url = await serve((_request, response) => void response.end('{}'));
     await expect(askHttp({ method: 'GET', url }, signal)).rejects.toMatchObject({ code: 'platform/http-unanswered' });
   });
 
-  it('takes no more than a megabyte, and says why there is no answer', async () => {
+  it('limits the response to 1 MB and reports why a request failed', async () => {
     const url = await serve((_request, response) => void response.end('x'.repeat(3_000_000)));
     const asked = (from: string) => askHttp({ method: 'GET', url: from, anyCertificate: true }, signal);
     await expect(asked(url)).rejects.toMatchObject({ message: expect.stringContaining('megabyte') as string });

@@ -5,7 +5,10 @@ import { readAnswer } from './read-answer.ts';
 
 const patience = seconds(5);
 
-/** One GET over HTTPS of a server whose certificate nobody vouches for, as management controllers have it. No redirects. */
+/**
+ * Sends one HTTPS GET without verifying the certificate, as BMCs usually have self-signed ones. Does not follow
+ * redirects.
+ */
 export function getUnverified(url: string, signal: AbortSignal): Promise<HttpAnswer> {
   const either = AbortSignal.any([AbortSignal.timeout(patience), signal]);
   const call = request(url, { rejectUnauthorized: false, signal: either, agent: false });

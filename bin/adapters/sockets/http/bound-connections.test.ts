@@ -9,7 +9,7 @@ afterEach(() => {
   for (const one of open.splice(0)) one.destroy();
 });
 
-/** A server that never ends its answers, and clients that ask it from addresses of loopback. */
+/** Starts a server that never finishes a response, with clients on loopback addresses. */
 async function serving(caps: ConnectionCaps) {
   const asked: { socket: Socket; response: ServerResponse }[] = [];
   const server = createServer((request, response) => {
@@ -32,7 +32,7 @@ async function serving(caps: ConnectionCaps) {
 }
 
 describe('boundConnections', () => {
-  it('lets the next client in, in the place of the one that stood still for longest', async () => {
+  it('closes the longest-idle connection to admit a new client', async () => {
     const { ask, asked, moved } = await serving({ total: 3, ofOneAddress: 2, patienceMillis: 60_000 });
     const [first, second] = [await ask('127.0.0.2'), await ask('127.0.0.3')];
     await ask('127.0.0.4');
@@ -41,7 +41,7 @@ describe('boundConnections', () => {
     expect(await Promise.race([first.closed, second.closed.then(() => 'the second')])).toBe('the second');
   });
 
-  it('gives one address no more than its share', async () => {
+  it('limits the connections per address', async () => {
     const { ask } = await serving({ total: 100, ofOneAddress: 2, patienceMillis: 60_000 });
     const other = await ask('127.0.0.3');
     const first = await ask('127.0.0.2');
@@ -50,7 +50,7 @@ describe('boundConnections', () => {
     expect(await Promise.race([first.closed, other.closed.then(() => 'the other')])).toBe('closed');
   });
 
-  it('ends a connection whose client takes nothing, and keeps nothing for it', async () => {
+  it('resets the connection of a client that stops reading', async () => {
     const { ask, asked } = await serving({ total: 100, ofOneAddress: 2, patienceMillis: 50 });
     const still = await ask('127.0.0.2');
     still.client.pause();

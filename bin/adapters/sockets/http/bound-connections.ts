@@ -4,26 +4,26 @@ import type { Socket } from 'node:net';
 export interface ConnectionCaps {
   readonly total: number;
   readonly ofOneAddress: number;
-  /** A client that takes nothing for so long is gone. */
+  /** Idle timeout: a client that reads nothing for this long is disconnected. */
   readonly patienceMillis: number;
 }
 
-/** As for TFTP, but for the browsers and scrapers that open several. */
+/** The TFTP limits, with more per address because browsers and scrapers open several connections. */
 const defaultCaps: ConnectionCaps = { total: 2048, ofOneAddress: 16, patienceMillis: 30_000 };
 
 /**
- * Keeps a server open to the next client, however many took a connection and read nothing: where there are too many, the one
- * that stood still for longest makes room. Give each connection that has moved on to the returned function.
+ * Limits a server's connections so that idle clients cannot lock others out: above a limit, the longest-idle connection
+ * is reset. Call the returned function whenever a connection makes progress.
  */
 export function boundConnections(server: Server, caps = defaultCaps): (moving: Socket) => void {
-  /** By address, in the order in which they moved last; and all of them. */
+  /** Connections per address and in total, least recently active first. */
   const ofAddress = new Map<string, Set<Socket>>();
   const all = new Set<Socket>();
   const moved = (socket: Socket) => {
     const own = ofAddress.get(socket.remoteAddress ?? '');
     for (const some of [all, own]) if (some?.delete(socket)) some.add(socket);
   };
-  // The system counts what has left, so that a slow client keeps its connection.
+  // The timeout counts bytes that the kernel has sent as activity, so a slow client keeps its connection.
   server.setTimeout(caps.patienceMillis, cutOff);
   server.on('connection', (socket: Socket) => {
     const address = socket.remoteAddress ?? '';
@@ -37,7 +37,7 @@ export function boundConnections(server: Server, caps = defaultCaps): (moving: S
     });
     const [stillest] = own.size > caps.ofOneAddress ? own : all.size > caps.total ? all : [];
     if (stillest === undefined) return;
-    // Its end is told later, and more may have come by then.
+    // Remove it now: its close event comes later, and more connections may arrive before then.
     all.delete(stillest);
     ofAddress.get(stillest.remoteAddress ?? '')?.delete(stillest);
     cutOff(stillest);
@@ -45,7 +45,7 @@ export function boundConnections(server: Server, caps = defaultCaps): (moving: S
   return moved;
 }
 
-/** By a reset: else the system goes on offering what was sent, some megabytes each, for minutes, to who takes nothing. */
+/** Sends a TCP reset. After a normal close the kernel would retransmit megabytes of buffered data for minutes. */
 function cutOff(socket: Socket): void {
   socket.resetAndDestroy();
 }

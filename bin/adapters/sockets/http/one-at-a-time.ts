@@ -1,8 +1,8 @@
 import { setImmediate as endOfTurn } from 'node:timers/promises';
 
 /**
- * For streams that are to hold up nobody else, however many there are: of all that are given to the returned function one reads its
- * next piece at a time, and one in each turn of the event loop.
+ * Returns a wrapper for low-priority streams. Of all wrapped streams, only one reads a chunk per event loop turn, so
+ * they cannot delay other work however many there are.
  */
 export function oneAtATime(): <T>(stream: AsyncIterable<T>) => AsyncIterable<T> {
   let last: Promise<unknown> = Promise.resolve();

@@ -2,12 +2,12 @@ import type { OpenHttp, ReadableFile } from '../../../../core/ports.ts';
 import { type Millis, millis, minutes } from '../../../../core/values/millis.ts';
 import { httpUnanswered } from '../../platform-faults.ts';
 
-/** The Image Factory builds an image when it is first asked for, and says nothing meanwhile. */
+/** The Image Factory builds an image on the first request and sends nothing until it is done. */
 const patience = minutes(10);
-/** A line that takes less than a megabyte a second is given up. */
+/** Extends the timeout for uploads, assuming at least 1 MB/s. */
 const patienceFor = (sentBytes: number): Millis => millis(patience + Math.ceil(sentBytes / 1000));
 
-/** Asks with the platform's own HTTP client and gives the answer as it comes. */
+/** Sends a request with `fetch` and streams the response. */
 export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, bytes, file }, signal) => {
   const late = AbortSignal.timeout(patienceFor(file?.sizeBytes ?? 0));
   try {
@@ -29,7 +29,7 @@ export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, byte
   }
 };
 
-/** Without it the body would come in chunks of no known end, which S3 refuses. */
+/** Sets Content-Length. Without it the body would use chunked encoding, which S3 rejects. */
 const lengthOf = (file: ReadableFile | undefined): Readonly<Record<string, string>> =>
   file === undefined ? {} : { 'content-length': String(file.sizeBytes) };
 

@@ -3,7 +3,7 @@ import type { HttpAnswer } from '../../../../core/ports.ts';
 
 const mostBytes = 1_000_000;
 
-/** What a request is answered, whole; what is longer than a megabyte ends it. */
+/** Reads a complete response. Aborts the request if the body exceeds 1 MB. */
 export const readAnswer = (call: ClientRequest): Promise<HttpAnswer> =>
   new Promise((resolve, reject) => {
     call.on('error', reject).on('response', (answer) => {
@@ -12,7 +12,7 @@ export const readAnswer = (call: ClientRequest): Promise<HttpAnswer> =>
         .setEncoding('utf8')
         .on('data', (chunk: string) => {
           text += chunk;
-          if (text.length > mostBytes) call.destroy(new Error('it sends more than a megabyte'));
+          if (text.length > mostBytes) call.destroy(new Error('the response exceeds 1 MB'));
         })
         .on('end', () => {
           const headers = Object.entries(answer.headers).map(([name, value]) => [name, String(value)] as const);

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { expect, it } from 'vitest';
 import { serveHttp } from './serve-http.ts';
 
-/** Connections to a port that nobody has taken yet, as Linux counts them (proc_net_tcp). */
+/** The length of a port's accept queue, as Linux reports it (proc_net_tcp). */
 function waitingAt(port: number): number {
   const address = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`;
   const listening = readFileSync('/proc/net/tcp', 'utf8')
@@ -14,7 +14,7 @@ function waitingAt(port: number): number {
   return Number.parseInt(listening?.[4]?.split(':')[1] ?? '0', 16);
 }
 
-it('keeps the connections of a rack that powers on, however long it is busy', async () => {
+it('queues the connections of a whole rack while the event loop is busy', async () => {
   const server = await serveHttp({ address: '127.0.0.1', port: 0 }, async () => ({
     status: 404,
     headers: {},
@@ -23,7 +23,7 @@ it('keeps the connections of a rack that powers on, however long it is busy', as
     connect({ host: server.local.address, port: server.local.port }).on('error', () => undefined),
   );
   try {
-    // They connect in this turn, and are taken in the next.
+    // They connect in this turn and are accepted in the next.
     await new Promise<void>((resolve) => process.nextTick(resolve));
     let waiting = waitingAt(server.local.port);
     for (let look = 0; waiting < clients.length && look < 1000; look += 1) waiting = waitingAt(server.local.port);
@@ -34,7 +34,7 @@ it('keeps the connections of a rack that powers on, however long it is busy', as
   }
 });
 
-it('begins to send to who is to go first before others have all that the network holds', async () => {
+it('sends to a priority client before low-priority clients fill their buffers', async () => {
   const pieces: string[] = [];
   async function* body(path: string, count: number) {
     for (let piece = 0; piece < count; piece += 1) {
@@ -57,7 +57,7 @@ it('begins to send to who is to go first before others have all that the network
   try {
     const others = Array.from({ length: 15 }, () => download('/patient'));
     await Promise.all([...others, download('/first')]);
-    // Each of the others fills all buffers on its way before the next has a turn, when all are alike: thousands of pieces.
+    // Without priorities, each other client would fill all its buffers first: thousands of chunks.
     expect(pieces.indexOf('/first')).toBeLessThan(100);
   } finally {
     await server.close();

@@ -7,18 +7,21 @@ import { openPortFault } from '../open-port-fault.ts';
 import { boundConnections } from './bound-connections.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 
-/** Firmware draws its screen between HEAD and GET and takes a closed connection for a failure (edk2#9920); Node's own 5 s are too short. */
+/**
+ * Firmware draws its screen between HEAD and GET and treats a closed connection as a failure (edk2#9920). Node's
+ * default of 5 s is too short.
+ */
 const keepAliveMillis = 75_000;
 
 /**
- * Connections that wait until we have a turn. Beyond them the system drops what a client sends, without a word, and it sends
- * again ever more seldom: one boot among a thousand took half a minute with Node's own 511.
+ * The listen backlog. Beyond it the kernel silently drops connection attempts and clients back off exponentially: with
+ * Node's default of 511, one boot in a thousand took half a minute.
  */
 const mostWaiting = 4096;
 
 type Answer = (request: HttpRequest) => Promise<HttpResponse>;
 
-/** An HTTP/1.1 server. A body leaves as fast as the client takes it; clients that take nothing keep nobody out. */
+/** Starts an HTTP/1.1 server. Bodies are sent with backpressure, and idle clients cannot lock others out. */
 export async function serveHttp(at: Endpoint & { readonly interface?: string }, answer: Answer): Promise<Listener> {
   const server = createServer({ keepAliveTimeout: keepAliveMillis }, (request, response) => {
     void respond(request, response, answer, { moved, patiently });
@@ -67,7 +70,7 @@ async function respond(
   }
   const { status, headers, body, isPatient = false } = answered;
   let sentBytes = 0;
-  // A client that was promised more would wait for it: then the connection ends.
+  // Close the connection if the body is shorter than Content-Length; the client would otherwise wait for the rest.
   response.strictContentLength = true;
   try {
     response.writeHead(status, headers);
@@ -86,14 +89,14 @@ async function respond(
   answered.onFinished?.(sentBytes);
 }
 
-/** Resolves when the chunk has been handed to the system; rejects when the client went away. */
+/** Resolves once the kernel has accepted the chunk. Rejects if the client disconnects. */
 function write(response: ServerResponse, chunk: Uint8Array): Promise<void> {
   return new Promise((resolve, reject) => {
     if (response.destroyed) {
-      reject(new Error('the client went away'));
+      reject(new Error('the client disconnected'));
       return;
     }
-    const leave = () => reject(new Error('the client went away'));
+    const leave = () => reject(new Error('the client disconnected'));
     response.once('close', leave);
     response.write(chunk, (error) => {
       response.off('close', leave);

@@ -3,23 +3,23 @@ import { renderIpv4 } from '../../../../core/values/ipv4.ts';
 import { DatagramRooms, mostDatagrams } from './datagram-rooms.ts';
 import type { NativeBatches } from './native-sockets.ts';
 
-/** Takes what waits at a socket, many datagrams with one call. */
+/** Receives the datagrams queued on a socket, many per system call. */
 export class BatchReceiver {
   readonly #native: NativeBatches;
   readonly #descriptor: number;
-  readonly #rooms: DatagramRooms;
-  /** Mostly the one who sent before: a relay, and 0.0.0.0 of all who have no address yet. */
+  readonly #slots: DatagramRooms;
+  /** Caches the last sender, which usually repeats: a relay, or 0.0.0.0 for clients without an address. */
   #last = { number: 0, endpoint: { address: '0.0.0.0', port: 0 } };
 
   constructor(native: NativeBatches, descriptor: number) {
     this.#native = native;
     this.#descriptor = descriptor;
-    this.#rooms = new DatagramRooms(native);
+    this.#slots = new DatagramRooms(native);
   }
 
-  /** Gives each datagram, with bytes of its own, until `isOver`; whether more may wait. */
+  /** Passes a copy of each datagram to `onMessage` until `isOver`. Returns whether more may be queued. */
   receive(onMessage: (bytes: Uint8Array, from: Endpoint) => void, isOver: () => boolean): boolean {
-    const rooms = this.#rooms;
+    const rooms = this.#slots;
     const count = this.#native.receiveMany(this.#descriptor, rooms.headers, mostDatagrams);
     for (let index = 0; index < count && !isOver(); index += 1) {
       const bytes = Buffer.from(rooms.bytesOf(index, rooms.receivedBytes(index)));

@@ -8,7 +8,7 @@ const everybody: Endpoint = { address: '255.255.255.255', port: 68 };
 const datagram = (number: number, length = 300) => new Uint8Array(length).fill(number);
 
 describe('BatchSender', () => {
-  it('lets datagrams leave with one call, in their order, each with its own length and receiver', () => {
+  it('sends datagrams in one call, in order, each with its own length and destination', () => {
     const { add, sender, left, calls } = given();
     add(datagram(0, 400), relay);
     add(datagram(1), everybody);
@@ -18,7 +18,7 @@ describe('BatchSender', () => {
     expect(calls()).toBe(1);
   });
 
-  it('begins another call when all rooms are taken', () => {
+  it('starts another call when all slots are used', () => {
     const { add, sender, left, calls } = given();
     for (let number = 0; number < 40; number += 1) add(datagram(number), relay);
     sender.flush();
@@ -26,7 +26,7 @@ describe('BatchSender', () => {
     expect(calls()).toBe(2);
   });
 
-  it('hands over to the ordinary way what the system did not take', () => {
+  it('sends individually what the kernel did not accept', () => {
     const { add, sender, left, singles } = given({ takes: 2 });
     for (let number = 0; number < 5; number += 1) add(datagram(number), relay);
     sender.flush();
@@ -35,7 +35,7 @@ describe('BatchSender', () => {
   });
 });
 
-/** The system, as recvmmsg(2) describes what it reads. Addresses are a number of a buffer and a place in it. */
+/** A fake kernel that reads the structures of recvmmsg(2). A pointer is a buffer number and an offset. */
 function given({ takes = 32 } = {}) {
   const buffers: Buffer[] = [];
   const left: string[] = [];

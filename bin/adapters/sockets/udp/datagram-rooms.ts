@@ -1,18 +1,18 @@
 import type { NativeBatches } from './native-sockets.ts';
 
-/** Datagrams that one call takes or gives. */
+/** Maximum number of datagrams per system call. */
 export const mostDatagrams = 32;
-/** What is longer leaves, or arrives, by another way: a DHCP message is no longer than an Ethernet frame. */
+/** Size of one slot. Longer datagrams are not batched; a DHCP message fits in an Ethernet frame. */
 export const roomBytes = 2048;
 
 const addressBytes = 16;
 const vectorBytes = 16;
 const AF_INET = 2;
-/** struct mmsghdr of 64-bit Linux: a msghdr of 56 bytes, then the length of the message, then padding. */
+/** Size of struct mmsghdr on 64-bit Linux: a 56-byte msghdr, the message length and padding. */
 const headerBytes = 64;
 const lengthAt = 56;
 
-/** Rooms for datagrams, and the headers that tell the system where they are (recvmmsg(2)). */
+/** Buffers for a batch of datagrams, with the headers that point the kernel to them (recvmmsg(2)). */
 export class DatagramRooms {
   readonly headers = Buffer.alloc(mostDatagrams * headerBytes);
   readonly #data = Buffer.alloc(mostDatagrams * roomBytes);
@@ -33,17 +33,17 @@ export class DatagramRooms {
     }
   }
 
-  /** The bytes of a room, which change when the next datagram comes. */
+  /** A view of a slot. The next datagram overwrites it. */
   bytesOf(index: number, length: number): Uint8Array {
     return this.#data.subarray(index * roomBytes, index * roomBytes + length);
   }
 
-  /** How long the datagram is that the system put into the room of a message. */
+  /** Length of the datagram that the kernel received into a slot. */
   receivedBytes(index: number): number {
     return this.headers.readUInt32LE(index * headerBytes + lengthAt);
   }
 
-  /** How long the datagram is that `put` put there. */
+  /** Length of the datagram that `put` stored in a slot. */
   putBytes(index: number): number {
     return this.#vectors.readUInt32LE(index * vectorBytes + 8);
   }

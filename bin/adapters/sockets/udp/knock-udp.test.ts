@@ -6,7 +6,7 @@ import { knockUdp } from './knock-udp.ts';
 const never = new AbortController().signal;
 
 describe('knockUdp', () => {
-  it('hears from the system of the other end that nobody listens', async () => {
+  it('returns refused when the remote port is closed', async () => {
     const socket = createSocket('udp4').bind(0, '127.0.0.1');
     await once(socket, 'listening');
     const { port } = socket.address();
@@ -14,11 +14,11 @@ describe('knockUdp', () => {
     expect(await knockUdp({ address: '127.0.0.1', port }, 1472, never)).toBe('refused');
   });
 
-  it('is left without an answer where no socket may send', async () => {
+  it('returns silent when the socket cannot send', async () => {
     expect(await knockUdp({ address: '255.255.255.255', port: 9 }, 9, never)).toBe('silent');
   });
 
-  it('is left without an answer where somebody listens, and at once when it is told to leave', async () => {
+  it('returns silent when the port is open, and immediately when aborted', async () => {
     const socket = createSocket('udp4').bind(0, '127.0.0.1');
     await once(socket, 'listening');
     const { port } = socket.address();

@@ -2,11 +2,14 @@ import { createSocket } from 'node:dgram';
 import type { KnockUdp } from '../../../../core/ports.ts';
 import { millis } from '../../../../core/values/millis.ts';
 
-/** The system of the other end says that nobody listens (ICMP port unreachable) at most about once a second. */
+/** Hosts send ICMP port unreachable at most about once per second. */
 const between = millis(1200);
 const attempts = 3;
 
-/** By a connected socket, the only kind that hears of that. Datagrams that fit the interface leave in one piece (DF). */
+/**
+ * Probes a UDP port from a connected socket, the only kind that receives ICMP errors. Datagrams that fit the interface
+ * MTU are sent unfragmented (DF).
+ */
 export const knockUdp: KnockUdp = ({ address, port }, sizeBytes, signal) =>
   new Promise((resolve) => {
     const socket = createSocket('udp4');
@@ -32,6 +35,6 @@ export const knockUdp: KnockUdp = ({ address, port }, sizeBytes, signal) =>
     socket.on('error', (error: NodeJS.ErrnoException) => end(error.code === 'ECONNREFUSED' ? 'refused' : 'silent'));
     signal.addEventListener('abort', onAbort, { once: true });
     if (signal.aborted) onAbort();
-    // Where there is no way to the address, the callback is told so and no event comes.
+    // If there is no route, the error goes to the callback and no event is emitted.
     else socket.connect(port, address, (error?: Error) => (error === undefined ? knock() : end('silent')));
   });

@@ -10,7 +10,7 @@ afterEach(async () => {
 });
 
 describe('socketAddress', () => {
-  it('has port and address in the byte order of the network', () => {
+  it('writes port and address in network byte order', () => {
     const bytes = socketAddress({ address: '10.1.2.3', port: 0x1234 });
     expect([bytes.length, ...bytes.subarray(2, 8)]).toEqual([16, 0x12, 0x34, 10, 1, 2, 3]);
   });
@@ -22,7 +22,7 @@ describe('sendSegments', () => {
     [35, 10, [10, 10, 10, 5]],
     [3, 10, [3]],
     [64 * 900, 900, Array<number>(64).fill(900)],
-  ])('sends %i bytes by %i as datagrams that keep their content', async (sizeBytes, segmentBytes, sizes) => {
+  ])('segments %i bytes into intact datagrams of %i bytes', async (sizeBytes, segmentBytes, sizes) => {
     const receiver = await listen();
     const received: Buffer[] = [];
     const all = Promise.withResolvers<undefined>();
@@ -41,7 +41,7 @@ describe('sendSegments', () => {
     expect(Buffer.concat(received).equals(before)).toBe(true);
   });
 
-  it('changes the size of datagrams from one call to the next', async () => {
+  it('changes the segment size between calls', async () => {
     const receiver = await listen();
     const sizes: number[] = [];
     const all = Promise.withResolvers<undefined>();
@@ -64,7 +64,7 @@ describe('sendSegments', () => {
 const native = await nativeSockets();
 
 describe.runIf(native !== undefined)('native sockets', () => {
-  it('hear one interface only', async () => {
+  it('receive from one interface only', async () => {
     const socket = await openUdp({
       address: '255.255.255.255',
       port: 0,
@@ -76,7 +76,7 @@ describe.runIf(native !== undefined)('native sockets', () => {
     expect(socket.isOfInterface).toBe(true);
   });
 
-  it('give the system error by its code', () => {
+  it('throw system errors with their code', () => {
     expect(() => native?.open({ address: '192.0.2.200', port: 0, shared: false })).toThrow('EADDRNOTAVAIL');
     expect(() => native?.open({ address: '127.0.0.1', port: 0, shared: false, device: 'no-such-link' })).toThrow(
       'ENODEV',

@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net';
 import { endianness } from 'node:os';
 import type { Endpoint } from '../../../../core/ports.ts';
 
-/** Of Linux (asm-generic), the only system where these sockets are made. */
+/** Constants from Linux (asm-generic), the only system that these sockets support. */
 const AF_INET = 2;
 const SOCK_DGRAM = 2;
 const SOCK_NONBLOCK = 0o4000;
@@ -14,38 +14,38 @@ const SOL_UDP = 17;
 const UDP_SEGMENT = 103;
 const MSG_DONTWAIT = 0x40;
 
-/** What Node's own sockets cannot do: hear one interface only, and take or send many datagrams with one call. */
+/** Features that Node's sockets lack: binding to one interface, and sending or receiving many datagrams per call. */
 export interface NativeSockets {
-  /** The descriptor of a bound UDP socket; throws a system error with its code. */
+  /** Opens and binds a UDP socket and returns its descriptor. Throws a system error with its code. */
   open(options: NativeUdpOptions): number;
-  /** From now on a longer send on this socket leaves as datagrams of this many bytes (UDP_SEGMENT); false where that is not known. */
+  /** Makes the kernel split later sends into datagrams of this size (UDP_SEGMENT). Returns false if unsupported. */
   segment(descriptor: number, segmentBytes: number): boolean;
-  /** Whether all of it left. */
+  /** Returns whether all bytes were sent. */
   send(descriptor: number, bytes: Uint8Array, to: Uint8Array): boolean;
-  /** Calls on arrays of `struct mmsghdr`, of which a 64-bit machine with its low byte first is known; absent on others. */
+  /** Calls on arrays of `struct mmsghdr`. Present only on 64-bit little-endian systems, whose layout is known. */
   readonly batches?: NativeBatches;
 }
 
 export interface NativeBatches {
-  /** How many came, at most `count`; 0 or less when none waits. */
+  /** Returns the number received, at most `count`; 0 or less if none is queued. */
   receiveMany(descriptor: number, headers: Uint8Array, count: number): number;
-  /** How many left, from the first on; 0 or less when none did. */
+  /** Returns the number sent, counting from the first; 0 or less if none was. */
   sendMany(descriptor: number, headers: Uint8Array, count: number): number;
-  /** Where the bytes are; they stay there as long as they are referred to. */
+  /** Returns a buffer's memory address, which is stable while the buffer is referenced. */
   addressOf(bytes: Uint8Array): bigint;
 }
 
 export interface NativeUdpOptions extends Endpoint {
   readonly shared: boolean;
-  /** Hear only this interface. */
+  /** Receive only from this interface. */
   readonly device?: string | undefined;
 }
 
 let loading: Promise<NativeSockets | undefined> | undefined;
 
 /**
- * These sockets by way of koffi, an optional dependency; `undefined` where it is not installed, has no binary for this
- * machine, the system is not Linux, or the environment says RACKWRIGHT_NATIVE_SOCKETS=no. Everything works without.
+ * Loads the native sockets through koffi, an optional dependency. `undefined` if koffi or its binary is missing, the
+ * system is not Linux, or RACKWRIGHT_NATIVE_SOCKETS=no. Node's own sockets are then used.
  */
 export function nativeSockets(): Promise<NativeSockets | undefined> {
   loading ??= load().catch(() => undefined);
@@ -115,7 +115,7 @@ function batchesOf({ address }: Pick<Koffi, 'address'>, libc: ReturnType<Koffi['
 type Koffi = typeof import('koffi').default;
 type Call<Arguments extends unknown[]> = (...args: Arguments) => number;
 
-/** A sockaddr_in: the family in the byte order of the machine, the port and the address in that of the network. */
+/** Encodes a sockaddr_in: the family in host byte order, the port and address in network byte order. */
 export function socketAddress({ address, port }: Endpoint): Uint8Array {
   const bytes = Buffer.alloc(16);
   bytes[new Uint8Array(Uint16Array.of(1).buffer)[0] === 1 ? 0 : 1] = AF_INET;

@@ -9,8 +9,8 @@ afterEach(async () => {
   for (const one of open.splice(0)) await one.close();
 });
 
-describe.each([true, false])('a socket that is asked by many at once (inBursts: %s)', (inBursts) => {
-  it('hears each datagram once, with its sender, and answers each, whatever its length', async () => {
+describe.each([true, false])('a socket that receives a burst (inBursts: %s)', (inBursts) => {
+  it('receives each datagram once, with its sender, and sends replies of any length', async () => {
     const answer = (bytes: Uint8Array, from: Endpoint) => server.send(Uint8Array.from(bytes).reverse(), from);
     const server = await openUdp({ address: '127.0.0.1', port: 0, inBursts, onMessage: answer });
     open.push(server);
@@ -23,7 +23,7 @@ describe.each([true, false])('a socket that is asked by many at once (inBursts: 
         return bytes;
       }),
     );
-    // All wait at the socket before it is read for the first time: this turn ends only behind them.
+    // All datagrams are queued before the first read, because they are sent within this turn.
     for (const [who, { socket }] of clients.entries()) {
       for (const bytes of questions[who] ?? []) socket.send(bytes, server.local.port, '127.0.0.1');
     }
@@ -34,7 +34,7 @@ describe.each([true, false])('a socket that is asked by many at once (inBursts: 
     }
   });
 
-  it('answers one who asks for many of one length with a datagram each, in order', async () => {
+  it('sends equal-sized replies as separate datagrams, in order', async () => {
     const { socket, heard, all } = await client();
     const answer = (bytes: Uint8Array, from: Endpoint) => server.send(Buffer.concat([bytes, bytes]), from);
     const server = await openUdp({ address: '127.0.0.1', port: 0, inBursts, onMessage: answer });
@@ -45,7 +45,7 @@ describe.each([true, false])('a socket that is asked by many at once (inBursts: 
     expect(heard).toEqual(questions.map((question) => question.toString('hex').repeat(2)));
   });
 
-  it('gives bytes that stay as they are when more arrives', async () => {
+  it('does not overwrite received bytes when more arrive', async () => {
     const kept: Uint8Array[] = [];
     const all = Promise.withResolvers<undefined>();
     const server = await openUdp({
@@ -64,7 +64,7 @@ describe.each([true, false])('a socket that is asked by many at once (inBursts: 
     expect(kept.map((bytes) => [bytes[0], bytes[19]])).toEqual(kept.map((_, index) => [index, index]));
   });
 
-  it('sends what it was given before it was closed, and hears nothing after', async () => {
+  it('flushes pending sends on close and receives nothing afterwards', async () => {
     const { socket, heard } = await client();
     const first = once(socket, 'message');
     const server = await openUdp({ address: '127.0.0.1', port: 0, inBursts, onMessage: () => undefined });
@@ -76,7 +76,7 @@ describe.each([true, false])('a socket that is asked by many at once (inBursts: 
     server.send(Uint8Array.of(8), { address: '127.0.0.1', port: socket.address().port });
   });
 
-  it('stops in the middle of a burst when it is closed', async () => {
+  it('stops mid-burst when closed', async () => {
     let heard = 0;
     let closed: Promise<void> | undefined;
     const over = Promise.withResolvers<undefined>();

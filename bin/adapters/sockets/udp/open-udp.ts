@@ -7,20 +7,20 @@ import { BatchReceiver } from './batch-receiver.ts';
 import { BatchSender } from './batch-sender.ts';
 import { type NativeSockets, nativeSockets, socketAddress } from './native-sockets.ts';
 
-/** Room for a rack that powers on at once; the system may give less. */
+/** Large enough for a whole rack powering on at once. The kernel may grant less. */
 const receiveBufferBytes = 4 * 1024 * 1024;
 
-/** Taken at once, times 32; then others have their turn. */
+/** Batches of 32 datagrams to read before yielding to other work. */
 const mostBatches = 8;
 
-/** The addresses that we send to are numbers, so nothing is looked up. */
+/** Skips DNS: destinations are always IP addresses. */
 const lookup = (
   name: string,
   _options: object,
   found: (error: Error | null, address: string, family: number) => void,
 ): void => found(null, name, 4);
 
-/** A UDP socket of the system. A datagram that cannot leave is lost, as any datagram may be. */
+/** Opens a UDP socket. A datagram that cannot be sent is silently dropped, as UDP allows. */
 export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
   const { address, port, shared = false } = options;
   const socket = createSocket({ type: 'udp4', reuseAddr: shared, lookup });
@@ -45,7 +45,7 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
   const receiver = batches && descriptor !== undefined ? new BatchReceiver(batches, descriptor) : undefined;
   socket.on('message', (bytes, from) => {
     options.onMessage(bytes, { address: from.address, port: from.port });
-    // Where one datagram is, more may be: Node would take them one by one.
+    // Read any further queued datagrams in batches; Node would read them one by one.
     for (let batch = 0; batch < mostBatches && closing === undefined; batch += 1) {
       if (
         receiver?.receive(
@@ -57,10 +57,10 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
     }
   });
   let closing: Promise<void> | undefined;
-  /** Handed to Node and not yet away. */
+  /** Datagrams passed to Node but not yet sent. */
   let queued = 0;
   const cutter = native === undefined || descriptor === undefined ? undefined : new Cutter(native, descriptor);
-  // A datagram may claim to come from port 0, to which none can be sent.
+  // A forged datagram can have source port 0, which cannot be sent to.
   const sendSingly = (bytes: Uint8Array, to: Endpoint) => {
     if (closing !== undefined || to.port === 0) return;
     queued += 1;
@@ -80,7 +80,7 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
     send,
     sendSegments: (bytes, segmentBytes, to) => {
       if (closing !== undefined || to.port === 0) return;
-      // What waits keeps its turn, and the size that it is cut to.
+      // Bypass Node only if nothing is queued there, so that queued datagrams keep their order and segment size.
       if (queued === 0 && cutter?.send(bytes, segmentBytes, to) === true) return;
       for (let at = 0; at < bytes.length; at += segmentBytes) {
         send(Buffer.from(bytes.subarray(at, at + segmentBytes)), to);
@@ -100,36 +100,38 @@ function closed(socket: Socket): Promise<void> {
   });
 }
 
-/** Has the system cut one buffer into datagrams. The size to cut to stays with the socket, for whatever is sent on it. */
+/**
+ * Has the kernel split one buffer into datagrams (UDP GSO). The segment size is a socket option and affects every send.
+ */
 class Cutter {
   readonly #native: NativeSockets;
   readonly #descriptor: number;
   #known: { readonly to: Endpoint; readonly address: Uint8Array } | undefined;
   #segmentBytes = 0;
-  #isAble = true;
+  #isSupported = true;
 
   constructor(native: NativeSockets, descriptor: number) {
     this.#native = native;
     this.#descriptor = descriptor;
   }
 
-  /** False when it was not possible; then nothing has left. */
+  /** Returns false, with nothing sent, if segmentation is not possible. */
   send(bytes: Uint8Array, segmentBytes: number, to: Endpoint): boolean {
-    if (bytes.length > segmentBytes) this.#cutTo(segmentBytes);
+    if (bytes.length > segmentBytes) this.#setSegmentSize(segmentBytes);
     else this.leaveWhole(bytes.length);
-    if (!this.#isAble) return false;
+    if (!this.#isSupported) return false;
     if (this.#known?.to !== to) this.#known = { to, address: socketAddress(to) };
     return this.#native.send(this.#descriptor, bytes, this.#known.address);
   }
 
-  /** Whatever is sent next leaves as one datagram of this size. */
+  /** Ensures that the next send of this size goes out as a single datagram. */
   leaveWhole(sizeBytes: number): void {
-    if (this.#segmentBytes > 0 && sizeBytes > this.#segmentBytes) this.#cutTo(0);
+    if (this.#segmentBytes > 0 && sizeBytes > this.#segmentBytes) this.#setSegmentSize(0);
   }
 
-  #cutTo(segmentBytes: number): void {
-    if (!this.#isAble || this.#segmentBytes === segmentBytes) return;
-    this.#isAble = this.#native.segment(this.#descriptor, segmentBytes);
+  #setSegmentSize(segmentBytes: number): void {
+    if (!this.#isSupported || this.#segmentBytes === segmentBytes) return;
+    this.#isSupported = this.#native.segment(this.#descriptor, segmentBytes);
     this.#segmentBytes = segmentBytes;
   }
 }
