@@ -5,7 +5,7 @@ const link = { name: 'eth0', ipv4: [] };
 
 describe('checkInterface', () => {
   it.each([
-    [{ isWireless: true }, 'eth0 is wireless'],
+    [{ isWireless: true }, 'eth0: it is wireless'],
     [{ hasDefaultRoute: true }, 'the default route'],
   ])('rejects an interface with %j unless it is allowed by name', (facts, words) => {
     expect(() => checkInterface({ ...link, ...facts }, ['eth1'])).toThrow(words);

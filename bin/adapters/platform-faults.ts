@@ -88,7 +88,7 @@ export const heldByAnother = defineFault<{ directory: string; pid: number }>('pl
 
 export const httpUnanswered = defineFault<{ url: string; why: string }>('platform/http-unanswered', {
   kind: 'environment',
-  title: ({ url, why }) => `${url} is unreachable: ${why}`,
+  title: ({ url, why }) => `Request to ${url} failed: ${why}`,
   state: () => 'Nothing was downloaded.',
   remedy: () => 'Check that the server is running and that this host has a route to it.',
 });

@@ -23,7 +23,7 @@ describe('askFactory', () => {
   });
 
   it('describes an error status and a connection failure', async () => {
-    expect(await askFactory('http://f', { openHttp: answering(503), clock, patience })).toBe('answers 503');
+    expect(await askFactory('http://f', { openHttp: answering(503), clock, patience })).toBe('returned HTTP 503');
     const openHttp = () => Promise.reject(new Error('no route'));
     expect(await askFactory('http://f', { openHttp, clock, patience })).toMatch(/^is unreachable \(.*no route/);
   });

@@ -44,7 +44,7 @@ describe('askHttp with anyCertificate', () => {
   it('limits the response to 1 MB and reports why a request failed', async () => {
     const url = await serve((_request, response) => void response.end('x'.repeat(3_000_000)));
     const asked = (from: string) => askHttp({ method: 'GET', url: from, anyCertificate: true }, signal);
-    await expect(asked(url)).rejects.toMatchObject({ message: expect.stringContaining('megabyte') as string });
+    await expect(asked(url)).rejects.toMatchObject({ message: expect.stringContaining('exceeds 1 MB') as string });
     const [gone] = servers.splice(0);
     gone?.closeAllConnections();
     await new Promise((closed) => void gone?.close(closed));
