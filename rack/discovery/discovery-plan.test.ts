@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Disk, type Machine, machineIdOf, type TalosObservation } from '../../core/machines/machine.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
+import type { ReadFailure } from '../machines/observing/watch-rack.ts';
 import { discoveryPlan, discoveryTimeout } from './discovery-plan.ts';
 
 const mac = parseMac('52:54:00:00:00:01')!;
@@ -36,7 +37,11 @@ const talos = (mode: 'maintenance' | 'configured', ...disks: Disk[]): TalosObser
 const discover = (...seen: Partial<Machine>[]) => discoverWith({}, ...seen);
 
 function discoverWith(
-  { isUnderWay = false, isRemoved = false }: { isUnderWay?: boolean; isRemoved?: boolean },
+  {
+    isUnderWay = false,
+    isRemoved = false,
+    atOwnAddress,
+  }: { isUnderWay?: boolean; isRemoved?: boolean; atOwnAddress?: ReadFailure },
   ...seen: Partial<Machine>[]
 ) {
   const machines = seen.map(
@@ -57,7 +62,10 @@ function discoverWith(
     findRemoved: (macs) =>
       isRemoved && macs.includes(mac) ? { name: 'cp-1', macs, at: 'yesterday', isReplaced: false } : undefined,
     hasLooked: () => true,
-    whyNot: (address) => (address === '10.0.0.200' ? 'it is configured by others' : undefined),
+    lastFailure: (address) => {
+      if (address === '10.0.0.11') return atOwnAddress;
+      return address === '10.0.0.200' ? { code: 'talos/refused', message: 'it is configured by others' } : undefined;
+    },
   });
   return step!.check({ uncertain: false, confirmed: false }, new AbortController().signal);
 }
@@ -73,6 +81,16 @@ describe('discoveryPlan', () => {
       expect(await discoverWith({ isRemoved: true }, ...seen)).toEqual({ kind: 'blocked', reason });
     const there = { talos: talos('maintenance', disk('nvme0n1')) };
     expect(await discoverWith({ isRemoved: true }, there)).toEqual({ kind: 'done' });
+  });
+
+  it.each([
+    ['talos/unreachable', /power it on/],
+    ['talos/refused', /^read failed$/],
+  ])('picks the reason for an unseen machine by the fault code %s, not by its text', async (code, reason) => {
+    expect(await discoverWith({ atOwnAddress: { code, message: 'read failed' } })).toEqual({
+      kind: 'blocked',
+      reason: expect.stringMatching(reason) as string,
+    });
   });
 
   it.each<[string, Partial<Machine>[], RegExp]>([

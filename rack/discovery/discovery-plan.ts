@@ -9,6 +9,7 @@ import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
 import { explainMisfit, renderWish } from '../machines/explain-misfit.ts';
 import { leftoverInstall, takesItselfForInstalled } from '../machines/machine-faults.ts';
 import { addressesNearby } from '../machines/observing/scan-subnets.ts';
+import type { ReadFailure } from '../machines/observing/watch-rack.ts';
 import { type RemovedMachine, whyRemoved } from '../memory/removed-machines.ts';
 
 /** How long machines may take to come up when the operator says nothing else. */
@@ -20,7 +21,7 @@ export interface Discovery {
   readonly place: (path: readonly PropertyKey[]) => Place;
   readonly rack: () => Rack;
   /** Why the Talos API at an address was not seen, in words. */
-  readonly whyNot: (address: string) => string | undefined;
+  readonly lastFailure: (address: string) => ReadFailure | undefined;
   readonly hasLooked: (address: string) => boolean;
   /** Whether an install of this machine was begun and not seen to end: then its own step judges what is there. */
   readonly isUnderWay: (name: string) => boolean;
@@ -52,7 +53,7 @@ export function discoveryPlan(discovery: Discovery): Plan {
 /** The verdict, or the sentence that says what is wrong with the entry's disk selector. */
 function lookFor(
   entry: MachineSpec,
-  { spec, rack, whyNot, hasLooked, isUnderWay, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
+  { spec, rack, lastFailure, hasLooked, isUnderWay, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
 ): Verdict | string {
   const resolution = resolveMachine(entry, spec, rack);
   const { macs = [], talos: reading } = resolution.kind === 'found' ? resolution.machine : {};
@@ -61,9 +62,8 @@ function lookFor(
   if (removed !== undefined) return blocked(whyRemoved(removed));
   if (resolution.kind === 'absent') {
     // Somebody may answer at its address who will not tell us who it is: a cluster with other keys.
-    const reason = whyNot(entry.address);
-    const isSilence = reason === undefined || /did not answer/.test(reason);
-    if (!isSilence) return blocked(reason);
+    const failure = lastFailure(entry.address);
+    if (failure !== undefined && failure.code !== 'talos/unreachable') return blocked(failure.message);
     // In a small subnet it would have been found; see addressesNearby.
     const isNearby = addressesNearby(spec.network.subnet).length > 0;
     const elsewhere = isNearby ? '' : '; or, if it waits in maintenance mode already, name its address with --address';
@@ -72,7 +72,7 @@ function lookFor(
   if (resolution.kind === 'held') return blocked(`held: ${resolution.reason}`);
   const { talos, boot, address, addresses = [] } = resolution.machine;
   if (talos === undefined) {
-    if (address !== undefined) return blocked(whyNot(address) ?? `has the address ${address}`);
+    if (address !== undefined) return blocked(lastFailure(address)?.message ?? `has the address ${address}`);
     return blocked(boot?.offered === undefined ? 'its firmware asks for a boot file' : `was given ${boot.offered}`);
   }
   if (talos.mode === 'configured') return done;

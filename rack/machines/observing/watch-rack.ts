@@ -1,5 +1,5 @@
 import type { Emit } from '../../../core/event.ts';
-import { faultFrom } from '../../../core/fault.ts';
+import { type Fault, faultFrom } from '../../../core/fault.ts';
 import {
   identityMacs,
   type Machine,
@@ -36,12 +36,15 @@ import { addressesOf } from './addresses-of.ts';
 import type { ReadTalos } from './read-talos.ts';
 import type { SubnetScan } from './scan-subnets.ts';
 
+/** Why the Talos API at an address could not be read. */
+export type ReadFailure = Pick<Fault, 'code' | 'message'>;
+
 /** The rack as it is known now, and the two ways in which it becomes known: facts that come by, and going to look. */
 export interface RackWatch {
   rack(): Rack;
   observe(fact: Fact): void;
   /** Why the last look at an address saw nothing, in words; `undefined` when it saw something, or nobody looked. */
-  whyNot(address: string): string | undefined;
+  lastFailure(address: string): ReadFailure | undefined;
   /** Whether anybody has looked at an address, whatever came of it. */
   hasLooked(address: string): boolean;
   /** Reads one address now; what it says becomes a fact, and so does its silence. */
@@ -98,7 +101,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const { spec, clock, emit, read, remember, addresses = [], scan, nearby } = options;
   let rack = emptyRack;
   const said = new Map<MachineId, string>();
-  const failures = new Map<string, string>();
+  const failures = new Map<string, ReadFailure>();
   const looked = new Set<string>();
   const claimed = new Set<string>();
   /** When a machine was read at an address that nobody wants. */
@@ -231,7 +234,8 @@ export function watchRack(options: RackWatchOptions): RackWatch {
         resting.delete(address);
         // Who was silent before is still: only what answered since can fall silent.
         const isNews = !failures.has(address);
-        failures.set(address, faultFrom(thrown).message);
+        const { code, message } = faultFrom(thrown);
+        failures.set(address, { code, message });
         looked.add(address);
         if (isNews) {
           for (const machine of rack.machines.values())
@@ -273,7 +277,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   return {
     rack: () => rack,
     observe: learn,
-    whyNot: (address) => failures.get(address),
+    lastFailure: (address) => failures.get(address),
     hasLooked: (address) => looked.has(address),
     look,
     async scout(every, signal) {
