@@ -5,15 +5,15 @@ import type { StatusLine } from './status-line.ts';
 import type { MacAddress } from './values/mac-address.ts';
 
 /**
- * Everything that a face can show. The screen, the plain lines and the JSON lines are folds of these and of nothing
- * else. Types are `noun.past`; they and their fields never change meaning once shipped, and never carry a secret.
+ * Everything that a renderer can show. The TUI, plain output and JSON output are derived from these events alone. Types
+ * are named `noun.pastTense`. Released types and fields never change meaning, and never carry a secret.
  */
 export type Event =
   | { type: 'run.started'; command: string; rack: string; machines: readonly { name: string; role: string }[] }
   | { type: 'boot.listening'; interface: string; address: string; services: readonly string[] }
-  /** `machine` is the name in the rack file; absent for a stranger. */
+  /** `machine` is the name in the rack file; absent for an unknown machine. */
   | { type: 'boot.decided'; mac: MacAddress; machine?: string; firmware: string; decision: string }
-  /** A machine asked one of our two DHCP services; `isAnswered`: it was given a boot file. */
+  /** A request reached the DHCP or ProxyDHCP service. `isAnswered`: the machine was offered a boot file. */
   | {
       type: 'boot.asked';
       mac: MacAddress;
@@ -24,9 +24,9 @@ export type Event =
       networkCard?: string;
       isAnswered: boolean;
     }
-  /** A machine uses this address from now on. */
+  /** A machine acquired this address. */
   | { type: 'boot.addressed'; mac: MacAddress; address: string }
-  /** Firmware asked how large a file is, and means to fetch it next. */
+  /** Firmware requested the size of a file that it is about to fetch. */
   | { type: 'file.probed'; address: string; file: string; protocol: 'tftp' | 'http'; bytes: number }
   | { type: 'file.started'; address: string; file: string; protocol: 'tftp' | 'http'; bytes: number }
   | {
@@ -37,7 +37,7 @@ export type Event =
       bytes: number;
       complete: boolean;
       durationMillis?: number;
-      /** How a TFTP transfer went: `options` are those that were agreed on. */
+      /** TFTP transfer statistics. `options` are the negotiated options. */
       tftp?: {
         readonly blockSize: number;
         readonly windowSize: number;
@@ -45,17 +45,17 @@ export type Event =
         readonly options: Readonly<Record<string, string>>;
       };
     }
-  /** `untold`: so many more were dropped since the last event of this type. */
+  /** `untold`: the number of further packets dropped since the last event of this type. */
   | { type: 'packet.dropped'; from: string; reason: string; untold?: number }
-  /** A DHCP lease of ours. `conflict`: somebody else uses the address, which is not given out for a while. */
+  /** A lease of the built-in DHCP server. `conflict`: another host uses the address, so it is withheld for a while. */
   | { type: 'lease.changed'; mac: string; address: string; state: 'given' | 'renewed' | 'released' | 'conflict' }
   | { type: 'machine.observed'; machine: string; address: string; stage: string }
-  /** A machine was read where there is no rack file to name it; `about` says what it is. */
+  /** A machine was inspected without a rack file to name it. `about` summarizes its state and hardware. */
   | { type: 'machine.found'; mac: MacAddress; address: string; about: string }
   | { type: 'machine.held'; mac: MacAddress; address?: string; reason: string }
-  /** Somebody asked to boot as this machine and told another UUID than it has: that stops nothing. Once for each machine. */
+  /** A boot request used this machine's MAC address with a different UUID. Informational; emitted once per machine. */
   | { type: 'machine.claimed'; machine: string; reason: string }
-  /** What one check before the first write found; without `machine`, a check of the whole rack. */
+  /** The result of one preflight check. Without `machine`, the check applies to the whole rack. */
   | {
       type: 'check.finished';
       check: string;
@@ -64,26 +64,26 @@ export type Event =
       says: string;
       hint?: string;
       override?: string;
-      /** No reason of an operator goes on against it. */
+      /** The check cannot be overridden. */
       isFinal?: true;
     }
-  /** What is broken in a cluster that ran, and what was seen of it; the plan that follows is for this. */
+  /** A problem diagnosed in an existing cluster, with evidence. The plan that follows addresses it. */
   | { type: 'trouble.found'; kind: string; machine?: string; says: string; evidence: readonly string[] }
-  /** A line of `rackwright status` that has begun to be true, or is true no more. */
+  /** A line of `rackwright status` appeared or was resolved. */
   | ({ type: 'status.changed'; isOver: boolean } & StatusLine)
-  /** The newest backup of etcd, as the agent finds it. */
+  /** The newest etcd backup that the agent found. */
   | { type: 'backup.found'; path: string; takenAt: string }
   | { type: 'plan.proposed'; plan: PlanView }
-  /** Something about the plan that is worth a second look and stops nothing. */
+  /** A warning about the plan. It does not block the run. */
   | { type: 'plan.doubted'; reason: string }
   | { type: 'plan.approved'; plan: string }
   | { type: 'step.started'; step: string; title: string; machine?: string }
-  /** `leftMillis`: after which the step is given up, unless something changes; absent while its time does not run out. */
+  /** `leftMillis`: time until the step times out; absent while its timeout is suspended. */
   | { type: 'step.waiting'; step: string; title: string; machine?: string; reason: string; leftMillis?: number }
   | { type: 'step.done'; step: string; title: string; machine?: string; alreadyDone: boolean }
   | { type: 'step.failed'; step: string; title: string; machine?: string; fault: FaultView }
   | { type: 'step.held'; step: string; title: string; machine?: string; because: string }
-  /** Somebody told this run something from another terminal, or it found that in force when it began. */
+  /** A control request from another terminal, or one that was already in effect when the run started. */
   | { type: 'order.given'; order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock'; machine?: string; reason?: string }
   | { type: 'file.written'; path: string; what: string }
   | { type: 'run.interrupted'; inFlight: readonly string[] }

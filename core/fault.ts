@@ -1,12 +1,12 @@
 /**
  * Who can act on a fault.
- * - `operator`: the operator must change something; trying again alone does not help.
- * - `environment`: a machine, network or file is not (yet) as needed; trying again may help.
- * - `bug`: Rackwright itself is wrong.
+ * - `operator`: the operator must change something; retrying alone does not help.
+ * - `environment`: a machine, network or file is not (yet) in the required state; retrying may help.
+ * - `bug`: a defect in Rackwright.
  */
 export type FaultKind = 'operator' | 'environment' | 'bug';
 
-/** Where in the operator's input a fault lies; `line` and `column` count from 1. */
+/** The location of a fault in the operator's input. `line` and `column` start at 1. */
 export interface Place {
   readonly file: string;
   readonly path: string;
@@ -19,17 +19,17 @@ export type ExitCode = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 130;
 
 export interface FaultDefinition<Details> {
   readonly kind: FaultKind;
-  /** 1 when left out. */
+  /** Defaults to 1. */
   readonly exitCode?: ExitCode;
   /** What happened, in one sentence. */
   readonly title: (details: Details) => string;
-  /** In what state things are now. */
+  /** The state that the system is left in. */
   readonly state: (details: Details) => string;
   /** What to do next. */
   readonly remedy: (details: Details) => string;
 }
 
-/** An error for people: what happened, in what state things are, what to do next. Codes never change once shipped. */
+/** A user-facing error: what happened, the resulting state, and what to do next. Released codes never change. */
 export class Fault extends Error {
   override readonly name = 'Fault';
   readonly code: string;
@@ -59,7 +59,7 @@ export class Fault extends Error {
   }
 }
 
-/** A fault as data: what an event or a journal record says of it. */
+/** A fault as plain data, for events and journal records. */
 export type FaultView = Pick<Fault, 'code' | 'state' | 'remedy' | 'places'> & { readonly title: string };
 
 export const viewOf = ({ code, message, state, remedy, places }: Fault): FaultView => ({
@@ -72,7 +72,7 @@ export const viewOf = ({ code, message, state, remedy, places }: Fault): FaultVi
 
 const defined = new Set<string>();
 
-/** One row of the catalogue: gives a function that makes this fault from its details. Code: `room/what`. */
+/** Registers a fault code of the form `package/name` and returns a factory that builds the fault from its details. */
 export function defineFault<Details>(code: string, definition: FaultDefinition<Details>) {
   if (defined.has(code)) throw new Error(`fault ${code} is defined twice`);
   defined.add(code);
@@ -91,12 +91,12 @@ export function defineFault<Details>(code: string, definition: FaultDefinition<D
 
 const unexpected = defineFault<{ message: string }>('core/unexpected', {
   kind: 'bug',
-  title: ({ message }) => `Rackwright met something that it did not expect: ${message}`,
-  state: () => 'Nothing more is started; what was done so far is in the journal.',
-  remedy: () => 'Run the same command again to go on; please report this with the journal.',
+  title: ({ message }) => `Unexpected error: ${message}`,
+  state: () => 'No further steps are started. Progress so far is recorded in the journal.',
+  remedy: () => 'Run the same command again to resume. Please report this error and attach the journal.',
 });
 
-/** Any thrown value as a fault; what is not one already is a bug of ours. */
+/** Converts any thrown value to a fault. A value that is not already a fault is treated as a bug. */
 export function faultFrom(thrown: unknown): Fault {
   if (thrown instanceof Fault) return thrown;
   return unexpected({ message: thrown instanceof Error ? thrown.message : String(thrown) }, { cause: thrown });

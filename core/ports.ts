@@ -1,13 +1,13 @@
 import type { Millis } from './values/millis.ts';
 
-/** The world as the rooms see it. A function asks for the ports that it uses, never for all. */
+/** The I/O interfaces that the packages depend on. A function takes only the ports that it uses. */
 
 export interface Clock {
-  /** Wall-clock time, for records that people read. */
+  /** Wall-clock time, for timestamps. */
   now(): Date;
-  /** Time that only goes forward, for measuring spans. */
+  /** Monotonic time, for measuring durations. */
   monotonic(): Millis;
-  /** Resolves after the span, or as soon as `signal` aborts; never rejects. */
+  /** Resolves after `span`, or as soon as `signal` aborts. Never rejects. */
   sleep(span: Millis, signal?: AbortSignal): Promise<void>;
 }
 
@@ -22,11 +22,16 @@ export interface Endpoint {
 
 export interface UdpSocket {
   readonly local: Endpoint;
-  /** It hears all that reaches its interface, broadcasts too, and nothing of other interfaces. */
+  /**
+   * The socket is bound to one interface: it receives all traffic there, including broadcasts, and none from others.
+   */
   readonly isOfInterface?: boolean;
-  /** `bytes` stay as they are until they have left. */
+  /** `bytes` must not be modified until they are sent. */
   send(bytes: Uint8Array, to: Endpoint): void;
-  /** Datagrams of `segmentBytes` each, the last may be shorter, one behind the other in `bytes`, which may change afterwards. */
+  /**
+   * Sends `bytes` as consecutive datagrams of `segmentBytes`; the last may be shorter. The buffer may be reused
+   * afterwards.
+   */
   sendSegments(bytes: Uint8Array, segmentBytes: number, to: Endpoint): void;
   /** Resolves when the port is free again. */
   close(): Promise<void>;
@@ -36,14 +41,14 @@ export interface UdpOptions {
   readonly address: string;
   /** 0 lets the system choose. */
   readonly port: number;
-  /** Lets another process hold the same port, as a DHCP server on the same host does. */
+  /** Lets another process, such as a DHCP server on this host, bind the same port. */
   readonly shared?: boolean;
   readonly broadcast?: boolean;
-  /** Name of the interface that it serves: a socket that a service manager made for it and this port is taken over. */
+  /** The interface to serve. A socket that a service manager opened for this interface and port is adopted. */
   readonly interface?: string;
-  /** Hear nothing of other interfaces, where the system lets this process ask for that; `isOfInterface` tells. */
+  /** Binds the socket to the interface if the system permits it; see `isOfInterface`. */
   readonly onlyInterface?: boolean;
-  /** Many datagrams come at the same time, and are answered: they are taken and sent together where the system can. */
+  /** Expect bursts of requests: datagrams are received and sent in batches where the system supports it. */
   readonly inBursts?: boolean;
   onMessage(bytes: Uint8Array, from: Endpoint): void;
 }
@@ -60,9 +65,9 @@ export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: Uint8Array | AsyncIterable<Uint8Array>;
-  /** Its body lets those of others go first. */
+  /** The body is sent at lower priority than those of other responses. */
   readonly isPatient?: boolean;
-  /** Called once: with the bytes that left, when the response is finished or the client went away. */
+  /** Called once with the number of bytes sent, when the response finishes or the client disconnects. */
   onFinished?(sentBytes: number): void;
 }
 
@@ -73,17 +78,19 @@ export interface Listener {
 
 export interface NetworkInterface {
   readonly name: string;
-  /** The longest IP packet that leaves in one frame; absent where the system does not tell. */
+  /** Absent if the system does not report it. */
   readonly mtuBytes?: number;
   readonly isWireless?: boolean;
-  /** The way to everywhere else goes through it. */
   readonly hasDefaultRoute?: boolean;
   readonly ipv4: readonly { readonly address: string; readonly prefixLength: number }[];
 }
 
 export interface Network {
   interfaces(): readonly NetworkInterface[];
-  /** Fault `platform/port-taken` names the holder; `platform/port-forbidden` names the privilege. */
+  /**
+   * Faults: `platform/port-taken` names the process that holds the port; `platform/port-forbidden` names the missing
+   * privilege.
+   */
   openUdp(options: UdpOptions): Promise<UdpSocket>;
   /** `interface`: as for UDP. */
   serveHttp(
@@ -94,7 +101,7 @@ export interface Network {
 
 export interface ReadableFile {
   readonly sizeBytes: number;
-  /** Another one when the content is another; absent for what has no file of its own. */
+  /** Changes whenever the content changes; absent if there is no backing file. */
   readonly revision?: string;
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
   /** Chunks of the half-open byte range [start, end). */
@@ -103,7 +110,7 @@ export interface ReadableFile {
 }
 
 export interface AppendableFile {
-  /** On the disk when the promise resolves. */
+  /** Resolves once the file is flushed to disk. */
   appendDurably(text: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -115,15 +122,17 @@ export interface Files {
   /** Unix permission bits, `undefined` when the file does not exist. */
   mode(path: string): Promise<number | undefined>;
   makeDirectory(path: string, mode: number): Promise<void>;
-  /** Refuses a folder in which another user of this computer could exchange a file: fault `platform/folder-open`. Well when it is not there. */
+  /**
+   * Throws `platform/folder-open` if another local user could replace files in the directory. A missing directory is
+   * accepted.
+   */
   ensureOwn(directory: string): Promise<void>;
-  /** Appended and on the disk when the promise resolves. */
+  /** Resolves once the text is appended and flushed to disk. */
   appendDurably(path: string, text: string): Promise<void>;
-  /** The same for one who appends often: the file stays open. */
+  /** Keeps the file open, for frequent appends. */
   openAppend(path: string): Promise<AppendableFile>;
-  /** The file holds either its old or its new content at any moment, also after a power cut. */
+  /** The file has either its old or its new content at all times, even after a power failure. */
   writeAtomically(path: string, content: string | Uint8Array, mode: number): Promise<void>;
-  /** Cuts the file to this length; the rest is gone. */
   truncate(path: string, sizeBytes: number): Promise<void>;
 }
 
@@ -131,7 +140,7 @@ export interface HttpCall {
   readonly method: 'GET' | 'HEAD';
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** GET over HTTPS of a server whose certificate nobody vouches for, and which is told nothing; without redirects. */
+  /** Skips TLS verification. Only for an HTTPS GET that sends nothing sensitive; redirects are not followed. */
   readonly anyCertificate?: true;
 }
 
@@ -143,41 +152,42 @@ export interface HttpAnswer {
   readonly text: string;
 }
 
-/** Asks a server for something small. Rejects with fault `platform/http-unanswered`, soon, when there is no answer. */
+/** Makes an HTTP request for a small response. Rejects with `platform/http-unanswered` after a short timeout. */
 export type AskHttp = (call: HttpCall, signal: AbortSignal) => Promise<HttpAnswer>;
 
-/** A request to a server that is known by its certificate alone, as management controllers are. */
+/** A request to a server identified by a pinned certificate, such as a BMC. */
 export interface PinnedCall {
   readonly method: 'GET' | 'POST' | 'PATCH';
   /** HTTPS. */
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Its SHA-256 fingerprint: upper-case hex digits with colons. Without one, only a certificate that the system trusts will do. */
+  /** SHA-256 fingerprint in upper-case hex with colons. If absent, the certificate must be trusted by the system. */
   readonly certificate?: string | undefined;
 }
 
 /**
- * Nothing is sent, no header either, before the certificate was seen to be the right one. Rejects with fault
- * `platform/certificate-unknown`, which names the one that is shown, or `platform/http-unanswered`. No redirects.
+ * Makes an HTTPS request, sending nothing (not even headers) until the certificate is verified. Does not follow
+ * redirects. Faults: `platform/certificate-unknown`, which names the presented certificate, and
+ * `platform/http-unanswered`.
  */
 export type AskPinned = (call: PinnedCall, signal: AbortSignal) => Promise<HttpAnswer>;
 
 /**
- * Sends a datagram with so many bytes to where nobody should listen: `refused` when the system there says so, and it thereby
- * has come; `silent` when nothing is heard. Never rejects.
+ * Probes a closed UDP port with a datagram of this size. `refused`: the host rejected it, which proves that it arrived.
+ * `silent`: no response. Never rejects.
  */
 export type KnockUdp = (to: Endpoint, sizeBytes: number, signal: AbortSignal) => Promise<'refused' | 'silent'>;
 
-/** A request that is, or whose answer is, too big for the memory. */
+/** A request whose body or response is too large for memory. */
 export interface HttpDownloadCall {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Sent in place of `body`. */
+  /** Sent instead of `body`. */
   readonly bytes?: Uint8Array<ArrayBuffer>;
-  /** Sent in place of `body`, with its length. */
+  /** Sent instead of `body`, with its length. */
   readonly file?: ReadableFile;
 }
 
@@ -185,71 +195,82 @@ export interface HttpDownload {
   readonly status: number;
   /** Names in lower case. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Rejects with fault `platform/http-unanswered` when the connection is cut. */
+  /** Rejects with `platform/http-unanswered` if the connection is lost. */
   readonly body: AsyncIterable<Uint8Array>;
 }
 
-/** Redirects are followed, nothing is unpacked. Rejects with fault `platform/http-unanswered` when there is no answer. */
+/**
+ * Makes a streaming HTTP request. Follows redirects and does not decompress. Rejects with `platform/http-unanswered` if
+ * there is no response.
+ */
 export type OpenHttp = (call: HttpDownloadCall, signal: AbortSignal) => Promise<HttpDownload>;
 
 export interface ProgramCall {
-  /** The program, as a path or as a name that is looked for where programs are, and its arguments; no shell reads them. */
+  /** The program, as a path or a name on PATH, and its arguments. No shell is involved. */
   readonly argv: readonly string[];
   readonly directory?: string;
-  /** What it gets on standard input; left out, that stays open and says nothing. */
+  /** Standard input. If omitted, standard input stays open and empty. */
   readonly input?: string;
-  /** Beside what every program is given; a secret belongs here, and never into `argv`, which all users see. */
+  /** Additional environment variables. Pass secrets here, never in `argv`, which all users can see. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Told what it prints on standard output, piece by piece; `output` has only its errors then. `answer` writes on its standard input. */
+  /**
+   * Receives standard output in chunks, so that `output` holds only standard error. `answer` writes to standard input.
+   */
   readonly onOutput?: (text: string, answer: (text: string) => void) => void;
 }
 
-/** Runs a program to its end. `exitCode` is absent when a signal ended it, or it could not be started: then `output` says why. */
+/**
+ * Runs a program to completion. If it was killed by a signal or could not start, `exitCode` is absent and `output` says
+ * why.
+ */
 export type RunProgram = (
   call: ProgramCall,
   signal: AbortSignal,
 ) => Promise<{ readonly exitCode?: number | undefined; readonly output: string }>;
 
-/** A file that is written piece by piece, at its end. */
+/** A file that is written by appending chunks. */
 export interface GrowingFile {
   readonly sizeBytes: number;
   write(bytes: Uint8Array): Promise<void>;
-  /** On the disk when the promise resolves. */
+  /** Resolves once the file is flushed to disk. */
   close(): Promise<void>;
 }
 
-/** Files that are too big for the memory. */
+/** Files that are too large for memory. */
 export interface LargeFiles {
-  /** Made when it is not there, with these permission bits (else 0644); its folder has to be. */
+  /** Creates a missing file with `mode` (default 0644). The directory must exist. */
   append(path: string, mode?: number): Promise<GrowingFile>;
-  /** Takes the place of what has the name, and stays so after a power cut. */
+  /** Replaces any existing file, durably. */
   rename(from: string, to: string): Promise<void>;
-  /** Well, too, when there is no such file. */
+  /** Succeeds if the file does not exist. */
   remove(path: string): Promise<void>;
-  /** Names of the files in a folder; none when it is not there. */
+  /** Names of the files in a directory; empty if it does not exist. */
   list(folder: string): Promise<readonly string[]>;
-  /** Keeps `content` on the disk of the folder, in a file without a name: gone when it is closed, or this process ends in any way. */
+  /**
+   * Spools `content` to an unlinked file on the directory's filesystem. It disappears when closed or when this process
+   * exits.
+   */
   scratch(folder: string, content: AsyncIterable<Uint8Array>): Promise<ReadableFile>;
 }
 
 /**
- * Lets `use` work in an empty folder that only this user may look into, in memory where the system has such a place. It is gone afterwards, but for SIGKILL:
- * then a folder in memory lasts until the next boot.
+ * Runs `use` in an empty private directory, in memory if the system supports it, and removes the directory afterwards.
+ * After SIGKILL, an in-memory directory remains until the next boot.
  */
 export type InScratchFolder = <Result>(use: (folder: string) => Promise<Result>) => Promise<Result>;
 
-/** Programs that run on this computer. */
+/** Processes on this host. */
 export interface Processes {
-  /** A name for this one that no other process of any computer has; `undefined` where the system does not tell. */
+  /** A globally unique id of this process; `undefined` if the system provides none. */
   own(): Promise<string | undefined>;
-  /** Whether the process of that name ran here and runs no more: `false` also when that cannot be seen from here. */
+  /** Whether that process ran on this host and has exited. Also `false` if that cannot be determined here. */
   hasEnded(name: string): Promise<boolean>;
 }
 
 export interface HostClock {
-  /** Of this computer, as others know it. */
+  /** The host name. */
   readonly name?: string;
   readonly processes?: Processes;
-  /** What the system says of its clock; `undefined` when it does not tell. */
+  /** Whether the system reports its clock as synchronized; `undefined` if unknown. */
   isClockSynchronized(): Promise<boolean | undefined>;
 }

@@ -1,11 +1,14 @@
 /**
- * How much a line of `rackwright status` matters, the worst first. `critical`: something stands still, or data are at risk.
- * `warning`: the cluster works, and a person has to act. `notice`: good to know. `ok`: all is well with this part.
+ * Severities of `rackwright status` lines, worst first.
+ * - `critical`: something is down or data is at risk.
+ * - `warning`: the cluster works, but an operator must act.
+ * - `notice`: informational.
+ * - `ok`: this part is healthy.
  */
 export const severities = ['critical', 'warning', 'notice', 'ok'] as const;
 export type Severity = (typeof severities)[number];
 
-/** The parts of a cluster, in the order in which one stands on the other. */
+/** The parts of a cluster, in dependency order. */
 export const clusterParts = [
   'etcd',
   'machines',
@@ -18,14 +21,14 @@ export const clusterParts = [
 ] as const;
 export type ClusterPart = (typeof clusterParts)[number];
 
-/** One line of `rackwright status`: a stable shape, which `-o json` prints. */
+/** One line of `rackwright status`. A stable format, printed by `-o json`. */
 export interface StatusLine {
   readonly severity: Severity;
   readonly part: ClusterPart;
-  /** The kind of trouble, such as `etcd-majority-lost`, or `summary`: for scripts, never changed once shipped. */
+  /** The kind of problem, such as `etcd-majority-lost`, or `summary`. For scripts; released values never change. */
   readonly kind: string;
   /** One sentence. */
   readonly says: string;
-  /** The command line that goes on from here; absent where there is nothing to do. */
+  /** The command to run next; absent if there is nothing to do. */
   readonly next?: string;
 }

@@ -29,7 +29,7 @@ const fetched: Event = {
   tftp: { blockSize: 1468, windowSize: 4, resentBlocks: 3, options: {} },
 };
 
-/** Events at seconds. */
+/** Events, each with its time in seconds. */
 function fold(...events: readonly (readonly [atSeconds: number, event: Event])[]) {
   const timelines = events.reduce<BootTimelines>(
     (all, [at, event]) => foldBoot(all, { ...event, at: new Date(start + at * 1000).toISOString() }),
@@ -44,7 +44,7 @@ function fold(...events: readonly (readonly [atSeconds: number, event: Event])[]
   };
 }
 
-describe('the boot of one machine', () => {
+describe('boot timeline', () => {
   const whole = [
     [0, asked()],
     [0, decided],
@@ -56,7 +56,7 @@ describe('the boot of one machine', () => {
     [60, { type: 'machine.observed', machine: 'cp-1', address, stage: 'maintenance' }],
   ] as const satisfies readonly (readonly [number, Event])[];
 
-  it('is not forgotten for machines that somebody invents', () => {
+  it('is not evicted by a flood of spoofed machines', () => {
     const invented = Array.from({ length: 5000 }, (_, number) => {
       const other = macOfBytes(Uint8Array.of(2, 0, 0, 0, number >> 8, number));
       return [1, asked({ mac: other })] as const;
@@ -65,7 +65,7 @@ describe('the boot of one machine', () => {
     expect([timelines.size, timeline?.machine]).toEqual([257, 'cp-1']);
   });
 
-  it('tells that Talos fetched its maintenance config, and where to look when nothing follows', () => {
+  it('records the maintenance config download and explains a stall after it', () => {
     const config: Event = {
       type: 'file.served',
       address,
@@ -76,29 +76,29 @@ describe('the boot of one machine', () => {
     };
     const { kinds, timeline, stallAt } = fold(...whole.slice(0, -1), [40, config]);
     expect(kinds?.at(-1)).toBe('configured');
-    expect(timeline?.moments.at(-1)?.says).toBe('Talos has started and fetched its maintenance config (120 bytes)');
+    expect(timeline?.moments.at(-1)?.says).toBe('Talos started and fetched its maintenance config (120 bytes)');
     expect(stallAt(100)).toBeUndefined();
     expect(stallAt(200)?.remedy).toContain('boot.maintenanceConfig');
   });
 
-  it('is told from DISCOVER to Talos, with rate and resent blocks', () => {
+  it('records DISCOVER through to Talos, with transfer rate and retransmissions', () => {
     const { kinds, timeline, stallAt } = fold(...whole);
     expect(kinds).toEqual(['offered', 'addressed', 'proxy-answered', 'probed', 'started', 'fetched', 'talos']);
     expect(timeline).toMatchObject({ machine: 'cp-1', address, firmware: 'uefi-pxe' });
     expect(timeline?.moments[5]?.says).toBe(
-      'It fetched 100000000 bytes of talos-amd64.efi (tftp) in 10.0 s, 10.0 MB/s, 3 blocks sent again',
+      'Fetched 100000000 bytes of talos-amd64.efi (tftp) in 10.0 s, 10.0 MB/s, 3 blocks retransmitted',
     );
     expect(stallAt(100_000)).toBeUndefined();
   });
 
-  it('begins anew with the next power-on, and not with a DISCOVER that is sent again', () => {
+  it('restarts on the next power-on, but not on a repeated DISCOVER', () => {
     expect(fold([0, asked()], [4, asked()]).kinds).toEqual(['offered', 'offered']);
     expect(fold(...whole, [9000, asked()]).kinds).toEqual(['offered']);
   });
 
   it.each<[string, readonly (readonly [number, Event])[], number, RegExp]>([
     [
-      'a DISCOVER sent again and again',
+      'a repeated DISCOVER',
       [
         [0, asked()],
         [4, asked()],
@@ -106,21 +106,21 @@ describe('the boot of one machine', () => {
       13,
       /E16.*E51/,
     ],
-    ['an offer that was not taken', [[0, asked()]], 16, /E16/],
-    ['an address and then nothing', whole.slice(0, 3), 30, /E55.*E21/],
-    ['nothing behind port 4011', whole.slice(0, 4), 30, /E55.*E18/],
-    ['nothing behind the size', whole.slice(0, 5), 30, /Out of Resources/],
-    ['a transfer that stands still', whole.slice(0, 6), 200, /and then nothing/],
-    ['a transfer given up', [...whole.slice(0, 6), [9, { ...fetched, complete: false }]], 40, /E32/],
-    ['a file and no Talos', whole.slice(0, 7), 400, /Access Denied/],
-  ])('has a likely cause for %s, and none a moment before', (_, events, at, shows) => {
+    ['an offer that was not accepted', [[0, asked()]], 16, /E16/],
+    ['no activity after the lease', whole.slice(0, 3), 30, /E55.*E21/],
+    ['no activity after port 4011', whole.slice(0, 4), 30, /E55.*E18/],
+    ['no activity after the size request', whole.slice(0, 5), 30, /Out of Resources/],
+    ['a stalled transfer', whole.slice(0, 6), 200, /and then nothing/],
+    ['an aborted transfer', [...whole.slice(0, 6), [9, { ...fetched, complete: false }]], 40, /E32/],
+    ['no Talos after the download', whole.slice(0, 7), 400, /Access Denied/],
+  ])('gives a likely cause for %s, but not before the timeout', (_, events, at, shows) => {
     const { stallAt, timeline } = fold(...events);
     expect(stallAt(at)?.shows).toMatch(shows);
     const last = (Date.parse(timeline?.moments.at(-1)?.at ?? '') - start) / 1000;
     expect(stallAt(last + 1)).toBeUndefined();
   });
 
-  it('knows firmware that refuses a file from a loader that asks by another name', () => {
+  it('distinguishes a rejected boot file from a chained loader that sends its own request', () => {
     const fetchedNow = whole.slice(0, 7);
     expect(fold(...fetchedNow, [20, asked()]).stallAt(21)?.shows).toMatch(/^Access Denied/);
     expect(fold(...fetchedNow, [20, asked({ firmware: 'uefi-http' })]).stallAt(21)?.shows).toMatch(/^Access Denied/);
@@ -128,7 +128,7 @@ describe('the boot of one machine', () => {
     expect(fold(...fetchedNow, [200, asked()]).stallAt(201)).toBeUndefined();
   });
 
-  it('takes no machine for refused that was told to start its disk', () => {
+  it('does not report a rejected boot file for a machine sent to its disk', () => {
     const script: Event = { type: 'file.served', ...file, file: 'exit.ipxe', complete: true };
     const { kinds, stallAt } = fold([0, asked({ firmware: 'ipxe' })], [1, addressed], [2, script], [10, asked()]);
     expect(kinds).toEqual(['offered']);
@@ -136,11 +136,11 @@ describe('the boot of one machine', () => {
     expect(fold([0, asked()], [1, addressed], [2, script]).stallAt(1000)).toBeUndefined();
   });
 
-  it('is no stall when we held the machine', () => {
+  it('reports no stall for a held machine', () => {
     expect(fold([0, asked({ isAnswered: false })]).stallAt(100)).toBeUndefined();
   });
 
-  it('gives file events to the machine that has the address now', () => {
+  it('attributes file events to the current holder of the address', () => {
     const other = '52:54:00:00:00:02' as MacAddress;
     const { timelines } = fold(
       [0, asked()],
@@ -155,7 +155,7 @@ describe('the boot of one machine', () => {
     ]);
   });
 
-  it('keeps a bounded number of moments of a machine that boots in circles', () => {
+  it('bounds the number of entries for a machine in a boot loop', () => {
     expect(fold(...Array.from({ length: 200 }, (_, at) => [at, asked()] as const)).kinds).toHaveLength(64);
   });
 });

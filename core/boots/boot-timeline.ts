@@ -1,14 +1,15 @@
 import type { StampedEvent } from '../event.ts';
 import type { MacAddress } from '../values/mac-address.ts';
 import { minutes } from '../values/millis.ts';
+import { plural } from '../values/plural.ts';
 import { spanBetween } from '../values/timestamp.ts';
 
-/** One thing that happened while a machine booted. */
+/** One entry in the boot timeline of a machine. */
 export interface BootMoment {
   /** ISO 8601. */
   readonly at: string;
   readonly kind: BootMomentKind;
-  /** For people, with what was seen. */
+  /** Human-readable description. */
   readonly says: string;
 }
 
@@ -17,47 +18,47 @@ export type BootMomentKind =
   | 'unanswered'
   | 'proxy-answered'
   | 'addressed'
-  /** It asks once more, right behind a boot file that it fetched whole. */
+  /** The machine sent another boot request right after a complete download of the boot file. */
   | 'returned'
   | 'probed'
   | 'started'
   | 'broken-off'
   | 'fetched'
-  /** By a script of iPXE. */
+  /** By an iPXE script. */
   | 'sent-to-disk'
-  /** Talos runs, and has what it is to start with. */
+  /** Talos is running and has fetched its maintenance config. */
   | 'configured'
   | 'talos';
 
-/** How one machine booted last: from its DISCOVER until its Talos answers. */
+/** The most recent boot of one machine, from its DISCOVER until the Talos API responds. */
 export interface BootTimeline {
   readonly mac: MacAddress;
-  /** Name in the rack file; absent for a stranger. */
+  /** Name in the rack file; absent for an unknown machine. */
   readonly machine?: string;
   readonly firmware: string;
   readonly address?: string;
   readonly moments: readonly BootMoment[];
 }
 
-/** By MAC address, the one that booted last at the end. */
+/** Keyed by MAC address, with the most recent boot last. */
 export type BootTimelines = ReadonlyMap<MacAddress, BootTimeline>;
 
-/** What a maintenance config is called where files that were fetched have names. */
+/** The `file` value that file events use for a maintenance config. */
 export const maintenanceConfigName = 'maintenance config';
 
-/** Names of the boot-file table that are no boot but the way to the disk. */
+/** Entries of the boot-file table that send the machine to its local disk. */
 const diskScripts: ReadonlySet<string> = new Set(['exit.ipxe', 'sanboot.ipxe']);
 
-/** Machines and moments of one that are kept at most: a machine that boots in circles must not fill the memory. */
+/** Upper bounds on tracked machines and on entries per machine, so that a boot loop cannot exhaust memory. */
 const enough = { machines: 4096, strangers: 256, moments: 64 };
 
-/** A boot that went further than these was another one than that of the next DISCOVER. */
+/** The DHCP phase. Once a boot is past it, the next DISCOVER starts a new timeline. */
 const asking: readonly BootMomentKind[] = ['offered', 'unanswered', 'proxy-answered', 'addressed', 'returned'];
 
-/** Firmware that starts what it fetched does not come back before Talos has booted. */
+/** A new request within this time means that the firmware did not start the file: booting Talos takes longer. */
 const returnsWithin = minutes(1);
 
-/** The timelines with this event in them. */
+/** Applies an event to the timelines. */
 export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTimelines {
   const { at } = event;
   switch (event.type) {
@@ -68,7 +69,7 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
       const card = event.networkCard === undefined ? '' : `, network card ${event.networkCard}`;
       const asked = `${event.firmware} (${event.architecture}${card}) sent ${event.message} to port ${event.service === 'dhcp' ? '67' : '4011'}`;
       const kind = event.isAnswered ? (event.service === 'dhcp' ? 'offered' : 'proxy-answered') : 'unanswered';
-      const says = event.isAnswered ? `${asked}, and was told what to boot` : `${asked}, and was given nothing to boot`;
+      const says = event.isAnswered ? `${asked} and was offered a boot file` : `${asked} and was offered no boot file`;
       return put(timelines, {
         ...(before?.machine === undefined ? {} : { machine: before.machine }),
         ...(before?.address === undefined ? {} : { address: before.address }),
@@ -76,14 +77,16 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
         firmware: event.firmware,
         moments: [
           ...begun,
-          ...(returned ? [{ at, kind: 'returned', says: 'It fetched its boot file and is back' } as const] : []),
+          ...(returned
+            ? [{ at, kind: 'returned', says: 'Fetched its boot file, then requested it again' } as const]
+            : []),
           { at, kind, says },
         ],
       });
     }
     case 'boot.decided':
       if (event.machine === undefined) return timelines;
-      // The decision is told before the question that it answers.
+      // The decision is emitted before the request that it answers.
       return put(timelines, {
         ...(timelines.get(event.mac) ?? { mac: event.mac, firmware: event.firmware, moments: [] }),
         machine: event.machine,
@@ -91,20 +94,20 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
     case 'boot.addressed': {
       const known = timelines.get(event.mac);
       if (known === undefined || known.address === event.address) return timelines;
-      const moment: BootMoment = { at, kind: 'addressed', says: `It took the address ${event.address}` };
+      const moment: BootMoment = { at, kind: 'addressed', says: `Acquired address ${event.address}` };
       return change(timelines, event.mac, { address: event.address }, moment);
     }
     case 'file.probed':
       return atAddress(timelines, event.address, {
         at,
         kind: 'probed',
-        says: `It asked for the size of ${event.file} (${event.protocol}, ${event.bytes} bytes)`,
+        says: `Requested the size of ${event.file} (${event.protocol}, ${event.bytes} bytes)`,
       });
     case 'file.started':
       return atAddress(timelines, event.address, {
         at,
         kind: 'started',
-        says: `It began to fetch ${event.file} (${event.protocol}, ${event.bytes} bytes)`,
+        says: `Started fetching ${event.file} (${event.protocol}, ${event.bytes} bytes)`,
       });
     case 'file.served':
       return atAddress(timelines, event.address, { at, ...describeServed(event) });
@@ -113,7 +116,7 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
         ({ machine, address }) => machine === event.machine || address === event.address,
       );
       if (known === undefined || known.moments.at(-1)?.kind === 'talos') return timelines;
-      const moment: BootMoment = { at, kind: 'talos', says: `Talos answers at ${event.address} (${event.stage})` };
+      const moment: BootMoment = { at, kind: 'talos', says: `Talos is reachable at ${event.address} (${event.stage})` };
       return change(timelines, known.mac, {}, moment);
     }
     default:
@@ -123,7 +126,10 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
 
 type Asked = Extract<StampedEvent, { type: 'boot.asked' }>;
 
-/** iPXE that asks was started by the file; firmware that asks in another way than before was not. */
+/**
+ * Whether the machine is back without having started its boot file. A first request from iPXE means that the file was
+ * started; another request from firmware, by any protocol, means that it was not.
+ */
 function hasReturned(before: BootTimeline | undefined, { firmware, at }: Asked): boolean {
   const last = before?.moments.at(-1);
   const isStarted = firmware === 'ipxe' && before?.firmware !== 'ipxe';
@@ -138,15 +144,15 @@ function describeServed({ file, protocol, bytes, complete, durationMillis, tftp 
     durationMillis === undefined || durationMillis === 0
       ? ''
       : ` in ${(durationMillis / 1000).toFixed(1)} s, ${(bytes / 1e3 / durationMillis).toFixed(1)} MB/s`;
-  const lost = tftp === undefined ? '' : `, ${tftp.resentBlocks} blocks sent again`;
+  const lost = tftp === undefined ? '' : `, ${plural(tftp.resentBlocks, 'block')} retransmitted`;
   if (complete && file === maintenanceConfigName)
-    return { kind: 'configured', says: `Talos has started and fetched its ${file} (${bytes} bytes)` };
+    return { kind: 'configured', says: `Talos started and fetched its ${file} (${bytes} bytes)` };
   if (complete && diskScripts.has(file))
-    return { kind: 'sent-to-disk', says: `iPXE was told to start its disk (${file})` };
+    return { kind: 'sent-to-disk', says: `iPXE was told to boot from disk (${file})` };
   const how = `${bytes} bytes of ${file} (${protocol})${rate}${lost}`;
   return complete
-    ? { kind: 'fetched', says: `It fetched ${how}` }
-    : { kind: 'broken-off', says: `It broke off after ${how}` };
+    ? { kind: 'fetched', says: `Fetched ${how}` }
+    : { kind: 'broken-off', says: `Transfer aborted after ${how}` };
 }
 
 function change(
@@ -162,7 +168,7 @@ function change(
 }
 
 function atAddress(timelines: BootTimelines, address: string, moment: BootMoment): BootTimelines {
-  // An address is given to another machine later: the one that booted last has it now.
+  // Addresses are reused, so the most recent boot is the current holder.
   const known = [...timelines.values()].findLast((timeline) => timeline.address === address);
   return known === undefined ? timelines : change(timelines, known.mac, {}, moment);
 }
@@ -171,7 +177,7 @@ function put(timelines: BootTimelines, timeline: BootTimeline): BootTimelines {
   const next = new Map(timelines);
   next.delete(timeline.mac);
   next.set(timeline.mac, { ...timeline, moments: timeline.moments.slice(-enough.moments) });
-  // Anybody can invent machines: they take the place of each other, and of nobody who has a name.
+  // Unknown machines can be spoofed in any number, so they evict only each other, never a named machine.
   const isStranger = timeline.machine === undefined;
   const strangers = isStranger ? [...next.values()].filter(({ machine }) => machine === undefined) : [];
   for (const { mac } of strangers.slice(0, -enough.strangers)) next.delete(mac);

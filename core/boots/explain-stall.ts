@@ -2,11 +2,11 @@ import { type Millis, seconds } from '../values/millis.ts';
 import { parseTimestamp } from '../values/timestamp.ts';
 import type { BootMomentKind, BootTimeline } from './boot-timeline.ts';
 
-/** Why a boot does not go on, as far as that can be told from outside of the machine. */
+/** The likely reason for a stalled boot, as far as it can be inferred from the network. */
 export interface BootStall {
-  /** Since the last thing that happened. */
+  /** Time of the last timeline entry. */
   readonly since: string;
-  /** What the console of the machine probably says. */
+  /** What the machine's console probably shows. */
   readonly shows: string;
   readonly cause: string;
   readonly remedy: string;
@@ -22,11 +22,11 @@ interface StallRow {
 }
 
 const count = ({ moments }: BootTimeline, kind: BootMomentKind) => moments.filter((one) => one.kind === kind).length;
-const doctor = 'Run rackwright doctor boot on the host of the boot server: it names the server and the option.';
+const doctor = 'Run rackwright doctor boot on the boot server host: it identifies the DHCP server and option.';
 
 /**
- * What stands still where, from the one that is known best to the one that is known least. Patience is that of EDK2: it
- * collects offers for 3.5 s, asks at 0, 4, 12 and 28 s, and port 4011 at 0, 1, 3 and 6 s.
+ * Known stalls, from the most to the least certain diagnosis. The timeouts follow EDK2, which collects offers for 3.5
+ * s, sends DISCOVER at 0, 4, 12 and 28 s, and queries port 4011 at 0, 1, 3 and 6 s.
  */
 const rows: readonly StallRow[] = [
   {
@@ -34,7 +34,8 @@ const rows: readonly StallRow[] = [
     patience: seconds(8),
     when: (timeline) => count(timeline, 'offered') > 1,
     shows: 'PXE-E16 No valid offer received, or PXE-E51 No DHCP or proxyDHCP offers received',
-    cause: 'It asks again and takes no offer: nobody gives it an address, or another server has its attention',
+    cause:
+      'The machine repeats DISCOVER and accepts no offer: no DHCP server gives it an address, or it prefers another server',
     remedy: doctor,
   },
   {
@@ -42,7 +43,7 @@ const rows: readonly StallRow[] = [
     patience: seconds(15),
     shows: 'PXE-E16 No valid offer received',
     cause:
-      'It did not take our offer: the DHCP server of the network sends option 60, and is asked on port 4011 instead',
+      'The machine did not accept the offer: the network DHCP server sends option 60, so the machine queries that server on port 4011 instead',
     remedy: doctor,
   },
   {
@@ -50,62 +51,66 @@ const rows: readonly StallRow[] = [
     patience: seconds(20),
     shows: 'PXE-E55 ProxyDHCP service did not reply to request on port 4011, or PXE-E21 Remote boot cancelled',
     cause:
-      'It has an address and fetches nothing: a firewall keeps it from port 4011, 69 or HTTP of this host, or another boot server told it otherwise',
+      'The machine has an address but fetches nothing: a firewall blocks port 4011, 69 or HTTP on this host, or another boot server redirected it',
     remedy: doctor,
   },
   {
     after: 'proxy-answered',
     patience: seconds(20),
     shows: 'PXE-E55 ProxyDHCP service did not reply to request on port 4011, or PXE-E18 Server response timeout',
-    cause: 'It was answered on port 4011 and fetches nothing: the answer does not reach it, or TFTP does not',
-    remedy: 'Let UDP 4011 and 69 through to this host, also in the switches and firewalls between.',
+    cause: 'The request on port 4011 was answered but the machine fetches nothing: the reply or TFTP does not reach it',
+    remedy: 'Allow UDP 4011 and 69 to this host, including in the switches and firewalls on the path.',
   },
   {
     after: 'probed',
     patience: seconds(20),
     shows: 'PXE-E05 or Out of Resources',
-    cause: 'It asked for the size and did not fetch the file: it has no room for it',
-    remedy: 'Give the machine more memory, or have its firmware boot over HTTP.',
+    cause: 'The machine requested the file size but did not fetch the file: it has too little memory for it',
+    remedy: 'Add memory to the machine, or configure its firmware for HTTP boot.',
   },
   {
     after: 'started',
     patience: seconds(120),
     shows: 'NBP filesize, and then nothing',
-    cause: 'The transfer stands still',
-    remedy: 'Look at the link and the MTU between here and the machine: large frames are lost without a word.',
+    cause: 'The transfer has stalled',
+    remedy: 'Check the link and the MTU between this host and the machine: oversized frames are dropped silently.',
   },
   {
     after: 'broken-off',
     patience: seconds(20),
     shows: 'PXE-E32 TFTP open timeout, or PXE-E99 Unexpected network error',
-    cause: 'It gave the transfer up',
-    remedy: 'Look at the link, the MTU and the firewalls between here and the machine.',
+    cause: 'The machine aborted the transfer',
+    remedy: 'Check the link, the MTU and the firewalls between this host and the machine.',
   },
   {
     after: 'fetched',
     patience: seconds(300),
     shows: 'Access Denied, Security Violation, or a Talos console without an address',
     cause:
-      'It has the file and Talos does not answer: Secure Boot refuses a file that it has no key for, or Talos got no address on this network',
+      'The machine fetched the file but Talos is unreachable: Secure Boot rejected a file signed with an unknown key, or Talos got no address on this network',
     remedy:
-      'Look at the console. Access Denied: enrol the key of the UKI or turn Secure Boot off. Else: see that the network card is in this network and that DHCP answers on it.',
+      'Check the console. For Access Denied, enrol the UKI signing key or disable Secure Boot. Otherwise check that the NIC is on this network and that DHCP is available there.',
   },
   {
     after: 'configured',
     patience: seconds(120),
-    shows: 'a Talos console without an address, or with one of another network',
-    cause: 'Talos runs with its maintenance config and does not answer: the config may lead it into another network',
-    remedy: 'Look at the addresses on the console, and at boot.maintenanceConfig in the rack file.',
+    shows: 'a Talos console with no address, or with an address on another network',
+    cause:
+      'Talos is running with its maintenance config but is unreachable: the config may have moved it to another network',
+    remedy: 'Check the addresses on the console, and boot.maintenanceConfig in the rack file.',
   },
 ];
 
 const refused = {
   shows: 'Access Denied or Security Violation',
-  cause: 'It fetched the boot file and asked again within a minute: its firmware did not start it',
-  remedy: 'Enrol the key of the UKI or turn Secure Boot off, and see that the UKI is for this architecture.',
+  cause: 'The machine fetched the boot file and requested it again within a minute: the firmware did not start it',
+  remedy: 'Enrol the UKI signing key or disable Secure Boot, and check that the UKI matches the architecture.',
 } as const;
 
-/** `now` since 1970. `undefined` while a boot is under way, and when it has arrived or was never to begin. */
+/**
+ * Diagnoses a stalled boot; `now` is in epoch milliseconds. Returns `undefined` if the boot is progressing, has reached
+ * Talos, or was never offered.
+ */
 export function explainStall(timeline: BootTimeline, now: Millis): BootStall | undefined {
   const last = timeline.moments.at(-1);
   if (last === undefined || last.kind === 'talos') return undefined;

@@ -11,7 +11,7 @@ const released = (macs?: string[]): JournalRecord => ({
 });
 const frozen: JournalRecord = { type: 'machine.frozen', machine: 'cp-2', reason: 'it boots in circles' };
 
-/** What is kept of these. */
+/** The records that survive compaction. */
 function keptOf(...records: JournalRecord[]): JournalRecord[] {
   const entries = records.map((record, at) =>
     sealEntry({ seq: at + 1, at: '2026-09-11T10:00:00.000Z', record, prev: '' }),
@@ -21,21 +21,21 @@ function keptOf(...records: JournalRecord[]): JournalRecord[] {
 }
 
 describe('compactEntries', () => {
-  it('keeps each of several machines that were removed under one name', () => {
+  it('retains each of several machines removed under the same name', () => {
     expect(keptOf(removed('mac-1'), removed('mac-2'))).toEqual([removed('mac-1'), removed('mac-2')]);
     expect(keptOf(removed('mac-1', 'mac-2'), removed('mac-2', 'mac-1'))).toHaveLength(1);
   });
 
-  it('keeps a removed machine when another one of its name is released', () => {
+  it('retains a removed machine when another with the same name is released', () => {
     expect(keptOf(removed('mac-1'), frozen, released([]))).toEqual([removed('mac-1'), released([])]);
     expect(keptOf(removed('mac-1'), removed('mac-2'), released(['mac-2']))).toContainEqual(removed('mac-1'));
   });
 
-  it('keeps a freeze when a removed machine of that name is released', () => {
+  it('retains a freeze when a removed machine with the same name is released', () => {
     expect(keptOf(removed('mac-1'), frozen, released(['mac-1']))).toContainEqual(frozen);
   });
 
-  it('keeps a release of an older journal, which means all of that name, behind what it releases', () => {
+  it('retains a legacy release, which applies to the whole name, after the records it releases', () => {
     expect(keptOf(removed('mac-1'), released(), removed('mac-2'), frozen)).toEqual([
       removed('mac-1'),
       released(),

@@ -1,9 +1,9 @@
 import { type JournalEntry, type JournalRecord, sealEntry } from './journal-entry.ts';
 
 /**
- * One entry that stands for all of these: it continues their chain of hashes, names the last of them, and holds as they
- * were those that still count. What is known of every step, of every approved disk and of every frozen machine is the same
- * before and after; how it came about is only in the entries that were replaced.
+ * Builds a checkpoint entry that replaces `entries`. It continues their hash chain, references the last of them, and
+ * embeds unchanged those that are still relevant. The state of every step, approved disk and frozen machine is
+ * preserved; only the history is dropped.
  */
 export function compactEntries(entries: readonly JournalEntry[], at: string, fence?: number): JournalEntry | undefined {
   const last = entries.at(-1);
@@ -22,7 +22,7 @@ export function compactEntries(entries: readonly JournalEntry[], at: string, fen
   });
 }
 
-/** For each thing that is known the entry that says it last. A kind of record that is not named here is kept. */
+/** Selects the latest entry for each piece of state. Record types that `keysOf` does not list are always retained. */
 function whatCounts(entries: readonly JournalEntry[]): Iterable<JournalEntry> {
   const latest = new Map<string, JournalEntry>();
   for (const entry of entries) for (const key of keysOf(entry.record, entry.seq)) latest.set(key, entry);
@@ -47,7 +47,7 @@ function keysOf(record: JournalRecord, seq: number): readonly string[] {
       return [
         `start of ${record.step}`,
         ...(record.memory === undefined ? [] : [`memory of ${record.step}`]),
-        // What was installed anew is removed no more, also when the name is another machine's by now.
+        // A reinstall cancels a removal, even if the name has since passed to another machine.
         ...(record.memory?.['macs'] === undefined ? [] : [`install of ${record.memory['macs']}`]),
       ];
     case 'step.confirmed':
@@ -60,7 +60,8 @@ function keysOf(record: JournalRecord, seq: number): readonly string[] {
     case 'machine.removed':
       return [`freeze of ${record.machine}`, `removal of ${record.machine} ${textOf(record.macs)}`];
     case 'machine.released': {
-      // It stays behind what it releases: one that was removed may be known by other addresses, too, or by older records.
+      // A release must stay after the records it releases: the removed machine may also be known by other MAC addresses
+      // or from older records.
       const release = `release of ${record.machine} ${textOf(record.macs ?? ['all'])}`;
       return record.macs === undefined || record.macs.length === 0
         ? [`freeze of ${record.machine}`, release]

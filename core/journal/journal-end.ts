@@ -5,18 +5,19 @@ import { journalOlder } from './journal-faults.ts';
 
 type JournalEnd = Pick<JournalEntry, 'seq' | 'at' | 'hash'>;
 
-/** Beside a journal: which entry was the last one when somebody began to write there, and when he had ended. */
+/** Path of the end marker, which records the last journal entry when a writer opens the journal and when a run ends. */
 const endPathOf = (journalPath: string): string => journalPath.replace(/(\.jsonl)?$/, '.end');
 
 /**
- * The text of a journal, empty when there is none; and `core/journal-older` when it has lost what it held before: an older copy, one
- * that was emptied or cut, or that of another rack. Its own chain of hashes cannot tell.
+ * Reads the journal text, empty if there is no journal. Also returns `core/journal-older` if the entry in the end
+ * marker is missing: the file is an older copy, was emptied or truncated, or belongs to another rack. The hash chain
+ * alone cannot detect this.
  */
 export async function readJournalText(
   path: string,
   files: Pick<Files, 'readText'>,
 ): Promise<{ readonly text: string; readonly older?: Fault }> {
-  // First, since somebody may be writing: an entry stands in the journal before it is named here.
+  // Read the marker first: a concurrent writer appends an entry to the journal before it updates the marker.
   const end = parseEnd(await files.readText(endPathOf(path)));
   const text = (await files.readText(path)) ?? '';
   if (end === undefined || text.includes(end.hash)) return { text };
@@ -29,7 +30,7 @@ export const keepJournalEnd = (
   files: Pick<Files, 'writeAtomically'>,
 ): Promise<void> => files.writeAtomically(endPathOf(path), `${JSON.stringify({ seq, at, hash })}\n`, 0o600);
 
-/** What cannot be read says nothing: the journal is what counts. */
+/** An unreadable marker is ignored: the journal is authoritative. */
 function parseEnd(text = ''): JournalEnd | undefined {
   const [, seq, at, hash] = /^\{"seq":(\d+),"at":"([^"]+)","hash":"([0-9a-f]{64})"\}$/.exec(text.trim()) ?? [];
   return at === undefined || hash === undefined ? undefined : { seq: Number(seq), at, hash };

@@ -2,10 +2,10 @@ import { defineFault } from '../fault.ts';
 
 export const journalBroken = defineFault<{ path: string; line: number; why: string }>('core/journal-broken', {
   kind: 'operator',
-  title: ({ path, line, why }) => `The journal ${path} is broken at line ${line}: ${why}`,
+  title: ({ path, line, why }) => `Journal ${path} is corrupt at line ${line}: ${why}`,
   state: () => 'Nothing was started. The journal was not changed.',
   remedy: ({ path }) =>
-    `Restore ${path} from a backup. Without it nobody can tell which disk was approved or whether etcd was bootstrapped. See docs/runbooks/journal.md.`,
+    `Restore ${path} from a backup. It records which disks were approved and whether etcd was bootstrapped. See docs/runbooks/journal.md.`,
 });
 
 export const journalOlder = defineFault<{ path: string; endPath: string; seq: number; at: string }>(
@@ -14,17 +14,18 @@ export const journalOlder = defineFault<{ path: string; endPath: string; seq: nu
     kind: 'operator',
     exitCode: 3,
     title: ({ path, seq, at }) =>
-      `The journal ${path} has lost what it held: entry ${seq}, written at ${at}, is not in it any more`,
+      `Journal ${path} is out of date or truncated: entry ${seq}, written at ${at}, is missing`,
     state: () => 'Nothing was started. The journal was not changed.',
     remedy: ({ path, endPath }) =>
-      `It may be an older copy, or that of another rack: put back the ${path} that was there last. If nobody has it, docs/runbooks/journal.md says what to look at before you remove ${endPath}.`,
+      `It may be an older copy or belong to another rack: restore the most recent ${path}. If that is lost, docs/runbooks/journal.md lists what to check before you remove ${endPath}.`,
   },
 );
 
 export const writerSuperseded = defineFault<{ path: string }>('core/writer-superseded', {
   kind: 'operator',
   exitCode: 5,
-  title: ({ path }) => `Another process has taken over the journal ${path}`,
-  state: () => 'This one stopped before its next effect; what it would have written counts for nothing.',
-  remedy: () => 'Leave the work to the other one. To look on, run rackwright watch with the same rack file.',
+  title: ({ path }) => `Another process has taken over journal ${path}`,
+  state: () =>
+    'This process stopped before making another change. Any records that it wrote after the takeover are ignored.',
+  remedy: () => 'Let the other process finish. To follow it, run rackwright watch with the same rack file.',
 });

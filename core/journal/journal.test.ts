@@ -16,7 +16,7 @@ async function journalWith(steps: number) {
 }
 
 describe('Journal', () => {
-  it('reads back what it wrote, each entry holding the hash of the one before', async () => {
+  it('reads back its entries, each chained to the hash of the previous one', async () => {
     const { ports, journal } = await journalWith(3);
     const again = await Journal.open(path, ports);
     expect(again.entries).toEqual(journal.entries);
@@ -24,7 +24,7 @@ describe('Journal', () => {
     expect(again.entries[2]?.prev).toBe(again.entries[1]?.hash);
   });
 
-  it('cuts off a half-written last line and goes on after it', async () => {
+  it('truncates a partially written last line and appends after it', async () => {
     const { ports } = await journalWith(2);
     await ports.files.appendDurably(path, '{"seq":3,"at":"2026-');
     const again = await Journal.open(path, ports);
@@ -34,7 +34,7 @@ describe('Journal', () => {
   });
 
   it.each([
-    ['a changed record', (text: string) => text.replace('step-2', 'step-9'), 2],
+    ['a modified record', (text: string) => text.replace('step-2', 'step-9'), 2],
     ['a removed line', (text: string) => text.split('\n').toSpliced(1, 1).join('\n'), 2],
     [
       'swapped lines',
@@ -44,9 +44,9 @@ describe('Journal', () => {
       },
       1,
     ],
-    ['a line that is no entry', (text: string) => text.replace(/\{"seq":3.*/, 'null'), 3],
-    ['a line that is no JSON', (text: string) => text.replace('{"seq":3', '!'), 3],
-  ])('refuses %s and names the line', async (_what, spoil, line) => {
+    ['a line that is not an entry', (text: string) => text.replace(/\{"seq":3.*/, 'null'), 3],
+    ['a line that is not JSON', (text: string) => text.replace('{"seq":3', '!'), 3],
+  ])('rejects %s and reports the line number', async (_what, spoil, line) => {
     const { ports } = await journalWith(3);
     const text = (await ports.files.readText(path)) ?? '';
     await ports.files.writeAtomically(path, spoil(text), 0o600);
@@ -58,9 +58,9 @@ describe('Journal', () => {
 
   it.each([
     ['an older copy', (lines: string[]) => lines.slice(0, 2)],
-    ['one that was emptied', () => []],
-    ['one that was cut behind a line by its run', (lines: string[]) => lines.slice(0, 3)],
-  ])('refuses %s, and says which entry it has lost', async (_what, spoil) => {
+    ['an emptied journal', () => []],
+    ['a journal truncated at a line boundary', (lines: string[]) => lines.slice(0, 3)],
+  ])('rejects %s and reports the missing entry', async (_what, spoil) => {
     const { ports, journal } = await journalWith(3);
     await journal.append({ type: 'run.ended', outcome: 'done' });
     const text = (await ports.files.readText(path)) ?? '';
@@ -73,13 +73,13 @@ describe('Journal', () => {
       await expect(Journal.open(path, { ...ports, readOnly })).rejects.toMatchObject({
         code: 'core/journal-older',
         exitCode: 3,
-        message: expect.stringMatching(/entry 4, written at 20\S+Z, is not in it/) as string,
+        message: expect.stringMatching(/entry 4, written at 20\S+Z, is missing/) as string,
       });
     await ports.files.writeAtomically(path, text, 0o600);
     expect((await Journal.open(path, ports)).entries).toHaveLength(4);
   });
 
-  it('takes a compacted one for what it was, and refuses that of another rack', async () => {
+  it('accepts a compacted journal and rejects the journal of another rack', async () => {
     const { ports } = await journalWith(9);
     const other = await journalWith(5);
     const journal = await Journal.open(path, ports);
@@ -90,7 +90,7 @@ describe('Journal', () => {
     await expect(Journal.open(path, ports)).rejects.toMatchObject({ code: 'core/journal-older' });
   });
 
-  it('leaves the file alone when it is opened read-only', async () => {
+  it('does not modify the file when opened read-only', async () => {
     const { ports } = await journalWith(1);
     await ports.files.appendDurably(path, '{"seq":2,');
     const before = await ports.files.readText(path);
@@ -100,7 +100,7 @@ describe('Journal', () => {
     expect(await ports.files.readText(path)).toBe(before);
   });
 
-  it('adds nothing behind a line that could not be written', async () => {
+  it('appends nothing after a failed write', async () => {
     const { ports, journal } = await journalWith(1);
     const append = ports.files.appendDurably.bind(ports.files);
     ports.files.appendDurably = async (file, line) => {
@@ -113,14 +113,14 @@ describe('Journal', () => {
     expect((await Journal.open(path, ports)).entries).toHaveLength(1);
   });
 
-  it('keeps the order of concurrent appends', async () => {
+  it('preserves the order of concurrent appends', async () => {
     const { ports, journal } = await journalWith(0);
     await Promise.all(['a', 'b', 'c'].map((step) => journal.append({ type: 'step.confirmed', step })));
     const again = await Journal.open(path, ports);
     expect(again.entries.map(({ record }) => 'step' in record && record.step)).toEqual(['a', 'b', 'c']);
   });
 
-  it('takes a start for uncertain until it is confirmed or the operator permits another, and a failure changes nothing', async () => {
+  it('treats a started step as uncertain, even after a failure, until it is confirmed or a retry is permitted', async () => {
     const { journal } = await journalWith(0);
     const fault = { code: 'x/y', title: 't', state: 's', remedy: 'r', places: [] };
     await journal.append({ type: 'step.started', step: 'wipe', memory: { serial: 'S1' } });
@@ -135,7 +135,7 @@ describe('Journal', () => {
   });
 });
 
-/** Writers of one directory: whoever came last is the current one. */
+/** Writers that share a directory. The most recently created one is current. */
 function writers() {
   let highest = 0;
   const next = (): JournalWriter => {
@@ -152,7 +152,7 @@ function writers() {
 }
 
 describe('Journal with several writers', () => {
-  it('lets nobody append who was superseded, and the record of the other is the only one', async () => {
+  it('rejects appends from a superseded writer', async () => {
     const { ports } = await journalWith(0);
     const next = writers();
     const first = await Journal.open(path, { ...ports, writer: next() });
@@ -172,7 +172,7 @@ describe('Journal with several writers', () => {
   });
 
   it.each(['before', 'after'] as const)(
-    'takes for void what a writer adds that is superseded while it writes, %s the other’s first record',
+    'voids an append in flight from a superseded writer, %s the new writer’s first record',
     async (when) => {
       const { ports } = await journalWith(0);
       const next = writers();
@@ -199,7 +199,7 @@ describe('Journal with several writers', () => {
     },
   );
 
-  it('goes on with a higher number when the journal was brought to a directory that knows only lower ones', async () => {
+  it('raises the fencing token when the journal is moved to a directory with lower tokens', async () => {
     const { ports } = await journalWith(0);
     const far = { fence: () => 40, isCurrent: async () => true, raise: async () => undefined };
     await (await Journal.open(path, { ...ports, writer: far })).append({ type: 'step.started', step: 'a' });
@@ -208,7 +208,7 @@ describe('Journal with several writers', () => {
     expect((await Journal.open(path, ports)).entries.map(({ fence }) => fence)).toEqual([40, 41]);
   });
 
-  it('still reads what was written before writers had numbers', async () => {
+  it('reads entries written before fencing tokens existed', async () => {
     const { ports } = await journalWith(0);
     const record = { type: 'step.started', step: 'a' };
     const [seq, at, prev] = [1, '2026-01-01T00:00:00.000Z', '0'.repeat(64)];
@@ -248,7 +248,7 @@ const anyRecord = fc.oneof(
   fc.record({ type: fc.constant('run.ended' as const), outcome: fc.string() }),
 );
 
-/** What is asked of a journal, besides the pasts of its steps. */
+/** The state derived from a journal, other than step history. */
 const approvals = (journal: Journal) => {
   const disks = new Map<string, string>();
   let settings: unknown;
@@ -261,7 +261,7 @@ const approvals = (journal: Journal) => {
 };
 
 describe('a compacted journal', () => {
-  it('knows the same as before, whatever was in it, however often it is compacted, and goes on', async () => {
+  it('preserves all state across repeated compactions and accepts further appends', async () => {
     const property = fc.asyncProperty(fc.array(anyRecord), fc.array(anyRecord), async (before, after) => {
       const ports = { files: new MemoryFiles(), clock: new VirtualClock() };
       const journal = await Journal.open(path, ports);
@@ -283,7 +283,7 @@ describe('a compacted journal', () => {
     await fc.assert(property, { numRuns: 60 });
   });
 
-  it('names the last entry that it replaces, which the file beside it still ends with', async () => {
+  it('references the last replaced entry, which also ends the archive file', async () => {
     const { ports, journal } = await journalWith(0);
     for (let at = 0; at < 9; at++) await journal.append({ type: 'run.ended', outcome: `run ${at}` });
     await journal.append({ type: 'step.started', step: 'a' });
@@ -302,7 +302,7 @@ describe('a compacted journal', () => {
     });
   });
 
-  it('is broken when somebody changes what it kept, or puts it behind another past', async () => {
+  it('is reported as corrupt if a retained entry is modified or it follows another history', async () => {
     const { ports, journal } = await journalWith(2);
     for (let at = 0; at < 5; at++) await journal.append({ type: 'run.ended', outcome: `run ${at}` });
     await journal.compact(ports.files);

@@ -9,28 +9,31 @@ import { readJournal } from './read-journal.ts';
 
 export type { JournalEntry, JournalRecord } from './journal-entry.ts';
 
-/** The right to write, which somebody else may have taken over without our noticing (a suspended process, a shared disk). */
+/**
+ * The right to write. Another process can take it over unnoticed, for example while this one is suspended or on a
+ * shared disk.
+ */
 export interface JournalWriter {
-  /** Higher than that of everybody who wrote before. */
+  /** The fencing token, higher than that of every earlier writer. */
   fence(): number;
-  /** False from the moment at which another one has taken over. */
+  /** False as soon as another writer has taken over. */
   isCurrent(): Promise<boolean>;
-  /** Makes the number at least this, where the journal knows of a higher one than the lock. */
+  /** Raises the token to at least this value, for a journal that contains a higher token than the lock. */
   raise(atLeast: number): Promise<void>;
 }
 
 export interface JournalPorts {
   readonly files: Pick<Files, 'readText' | 'appendDurably' | 'truncate' | 'writeAtomically'>;
   readonly clock: Pick<Clock, 'now'>;
-  /** For a dry run: the file is read and stays as it is; what is appended is known to this process alone. */
+  /** For dry runs: the file is not modified, and appended records exist only in memory. */
   readonly readOnly?: boolean;
-  /** Left out where nobody else can write. */
+  /** Omitted if there can be no other writer. */
   readonly writer?: JournalWriter;
 }
 
 /**
- * The append-only journal: one JSON object a line, each flushed before the effect that it announces and after the
- * observation that it records, each holding the hash of the one before it.
+ * The append-only, hash-chained journal, with one JSON object per line. A record is flushed before the effect that it
+ * announces, or after the observation that it records.
  */
 export class Journal {
   readonly #entries: JournalEntry[];
@@ -46,7 +49,10 @@ export class Journal {
     for (const { record } of entries) this.#learn(record);
   }
 
-  /** Reads and verifies it; a half-written last line, left by a crash, is cut off. Faults `core/journal-broken`, `core/journal-older`. */
+  /**
+   * Reads and verifies the journal, and truncates a partial last line left by a crash. Faults: `core/journal-broken`,
+   * `core/journal-older`.
+   */
   static async open(path: string, ports: JournalPorts): Promise<Journal> {
     const { files, readOnly = false, writer } = ports;
     const { text, older } = await readJournalText(path, files);
@@ -68,8 +74,7 @@ export class Journal {
   }
 
   /**
-   * Resolves when the record is on the disk and counts. Records of concurrent callers are written one after another.
-   * Fault `core/writer-superseded`.
+   * Resolves once the record is durable and valid. Concurrent appends are serialized. Fault: `core/writer-superseded`.
    */
   append(record: JournalRecord): Promise<void> {
     return this.#inTurn(async () => {
@@ -85,7 +90,7 @@ export class Journal {
       if (!readOnly) {
         await this.#ensureCurrent();
         await files.appendDurably(this.#path, `${JSON.stringify(entry)}\n`);
-        // Asked again, since whoever took over meanwhile has not read this line, which is void then.
+        // Check again: a writer that took over in the meantime has not read this line, which makes it void.
         await this.#ensureCurrent();
         if (record.type === 'run.ended') await keepJournalEnd(this.#path, entry, files);
       }
@@ -95,8 +100,8 @@ export class Journal {
   }
 
   /**
-   * Replaces all entries by one that keeps what still counts, and moves the old text to a file of its own first. Gives that
-   * file's path, `undefined` when there is nothing to gain.
+   * Archives the journal, then replaces its entries with one checkpoint. Returns the archive path, or `undefined` if
+   * compaction would save nothing.
    */
   async compact(files: Pick<Files, 'readText' | 'writeAtomically'>): Promise<string | undefined> {
     let archive: string | undefined;
@@ -113,9 +118,9 @@ export class Journal {
       archive = this.#path.replace(/(\.jsonl)?$/, `-until-${checkpoint.seq - 1}$1`);
       await files.writeAtomically(archive, text, 0o600);
       await this.#ensureCurrent();
-      // Whoever took over since may have written already, and would lose that.
+      // A writer that took over in the meantime may have appended entries, which would be lost.
       if ((await files.readText(this.#path)) !== text) throw writerSuperseded({ path: this.#path });
-      // The checkpoint names the last entry, and few of those before it.
+      // The checkpoint references the last entry but few earlier ones, so move the end marker there first.
       const last = this.#entries.at(-1);
       if (last !== undefined) await keepJournalEnd(this.#path, last, files);
       await files.writeAtomically(this.#path, `${JSON.stringify(checkpoint)}\n`, 0o600);
@@ -125,12 +130,15 @@ export class Journal {
     return archive;
   }
 
-  /** What is known of a step. A failure does not make an uncertain start certain; only a confirmation or the operator does. */
+  /**
+   * The recorded history of a step. Only a confirmation or the operator resolves an uncertain start; a failure does
+   * not.
+   */
   pastOf(step: string): StepPast {
     return this.#pasts.get(step) ?? unknownPast;
   }
 
-  /** Behind a half-written line nothing may be added: after one failure every later write fails with it. */
+  /** Serializes writes. Nothing may follow a partial line, so after one failure all later writes fail too. */
   #inTurn(write: () => Promise<void>): Promise<void> {
     const written = this.#tail.then(write);
     this.#tail = written;
@@ -166,7 +174,7 @@ export class Journal {
 
 const unknownPast: StepPast = { uncertain: false, confirmed: false };
 
-/** SHA-256 of a text as lower-case hex. */
+/** SHA-256 of a string, as lower-case hex. */
 export async function sha256Hex(text: string): Promise<string> {
   return createHash('sha256').update(text).digest('hex');
 }

@@ -1,20 +1,23 @@
 import { firstHash, type JournalEntry, parseEntry } from './journal-entry.ts';
 
 export interface JournalReading {
-  /** What counts, oldest first: of a compacted journal what was kept, the checkpoint, and all that came after it. */
+  /**
+   * The valid entries, oldest first. For a compacted journal: the retained entries, the checkpoint, then all later
+   * ones.
+   */
   readonly entries: readonly JournalEntry[];
-  /** Lines that count for nothing: written by one who had been superseded and had not noticed yet. */
+  /** Number of lines ignored because a superseded writer wrote them. */
   readonly voided: number;
-  /** Length in bytes of the whole lines; what is behind them is the half of a line that a crash left. */
+  /** Length in bytes of the complete lines. Anything after that is a partial line left by a crash. */
   readonly wholeBytes: number;
   readonly hasTornEnd: boolean;
-  /** The first line, counted from 1, that breaks the chain; what stands before it is in `entries`. */
+  /** The first line (1-based) that breaks the chain. `entries` holds everything before it. */
   readonly broken?: { readonly line: number; readonly why: string };
 }
 
 /**
- * Follows the chain of hashes through the text of a journal. The number of the writer decides between two who wrote at
- * the same time: the higher one has read the file after it had taken over, so what a lower one added behind that is void.
+ * Parses a journal and verifies its hash chain. Fencing tokens resolve concurrent writes: the writer with the higher
+ * token read the file after taking over, so anything that a lower token appended after that read is void.
  */
 export function readJournal(text: string): JournalReading {
   const end = text.lastIndexOf('\n') + 1;
@@ -44,13 +47,13 @@ export function readJournal(text: string): JournalReading {
   };
 }
 
-/** Puts the entry behind the chain, or says in words why it has no place there. */
+/** Appends the entry to the chain, or returns why it does not belong there. */
 function follow(chain: JournalEntry[], entry: JournalEntry, voided: Set<string>): string | undefined {
   const last = chain.at(-1);
   const fence = entry.fence ?? 0;
   if (last === undefined) {
     const isCheckpoint = entry.record.type === 'journal.compacted' && entry.prev === entry.record.replaces.hash;
-    if (!isCheckpoint && entry.prev !== firstHash) return 'it does not begin a journal';
+    if (!isCheckpoint && entry.prev !== firstHash) return 'not a valid first entry';
     chain.push(entry);
     return undefined;
   }
@@ -73,5 +76,5 @@ function follow(chain: JournalEntry[], entry: JournalEntry, voided: Set<string>)
       return undefined;
     }
   }
-  return 'it does not follow the line before it';
+  return 'the hash chain does not continue from the previous line';
 }

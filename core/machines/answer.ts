@@ -2,27 +2,32 @@ import type { Dated } from '../values/dated.ts';
 import { type Millis, minutes } from '../values/millis.ts';
 import type { Rival, TalosObservation } from './machine.ts';
 
-/** What somebody who says that he is this machine answered at one address with one certificate. Times in milliseconds since 1970. */
+/**
+ * The response of a host that claims to be this machine, at one address with one certificate. Times are in epoch
+ * milliseconds.
+ */
 export interface Answer {
-  /** The last reading; `at` is its end. */
+  /** The latest read; `at` is when it ended. */
   readonly reading: Dated<TalosObservation>;
-  /** Its beginning: the certificate was shown after that. */
+  /** When the latest read started. The certificate was presented after this time. */
   readonly since: number;
-  /** The end of the first reading: the certificate was shown before that. */
+  /** When the first read ended. The certificate was presented before this time. */
   readonly first: number;
-  /** When the address was silent last. */
+  /** When the address was last unreachable. */
   readonly silent?: number;
 }
 
-/** By address and certificate. */
+/** Keyed by address and certificate. */
 export type Answers = ReadonlyMap<string, Answer>;
 
-/** A liar may answer in as many ways as he likes; of so many the last ones are kept. */
+/** An impostor can produce any number of distinct responses, so only the most recent are retained. */
 const mostAnswers = 8;
-/** Who was not heard for so long beside another one is gone: a large rack is looked through within 20 s. */
+/** A responder that lags this far behind the latest one is considered gone. Polling a large rack takes 20 s. */
 const goneAfter: Millis = minutes(2);
 
-/** Of a machine that is configured the keys of the cluster prove who it is; it may take new certificates as it likes. */
+/**
+ * A configured machine is authenticated by the cluster PKI, so it is keyed by boot and may change certificates freely.
+ */
 const keyOf = ({ address, mode, fingerprint = '', bootMark }: TalosObservation): string =>
   `${address} ${mode === 'configured' ? `boot ${bootMark}` : fingerprint}`;
 
@@ -46,15 +51,16 @@ function joinAnswer(one: Answer, other: Answer): Answer {
   return { reading, since, first: Math.min(one.first, other.first), ...(silent === 0 ? {} : { silent }) };
 }
 
-/** Nobody answers at this address any more. */
+/** Marks an address as unreachable. */
 export const silenceAt = (answers: Answers, address: string, at: number): Answers =>
   new Map([...answers].map(([key, one]) => [key, addressOf(one) === address ? { ...one, silent: at } : one]));
 
 /**
- * Who answers now, the last one first. A machine takes a new certificate with each boot, with a new address, when its clock is set and
- * twice a day, and then never shows the old one again (Talos, MaintenanceServiceCertificates): so an answer ends with the next one at its
- * address, unless it comes back after that, which only another machine can do. Who holds the keys of the cluster is the
- * machine, whoever else says so.
+ * Returns the current responders, most recent first.
+ * A machine gets a new certificate on each boot, on an address change, when its clock is set and twice a day, and never
+ * presents the old one again (Talos, MaintenanceServiceCertificates). A response is therefore superseded by the next
+ * one at its address, unless it reappears later, which takes a second machine. A responder authenticated by the cluster
+ * PKI excludes all others.
  */
 export function liveAnswers(answers: Answers): readonly Answer[] {
   const all = [...answers.values()].sort((one, other) => other.reading.at - one.reading.at);
@@ -70,7 +76,7 @@ export function liveAnswers(answers: Answers): readonly Answer[] {
   return proven.length > 0 ? proven : live;
 }
 
-/** Those who answer as one machine, in the order of their addresses, when they show more than one certificate. */
+/** Returns the responders, sorted by address, if they present more than one certificate; otherwise none. */
 export function rivalsIn(live: readonly Answer[]): readonly Rival[] {
   const rivals = live.flatMap(
     ({

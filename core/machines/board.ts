@@ -4,38 +4,38 @@ import { canonicalUuid, isTellingUuid } from '../values/smbios-uuid.ts';
 import { type Answers, joinAnswers } from './answer.ts';
 import type { BootSighting, TalosObservation } from './machine.ts';
 
-/** When a MAC address was seen of a board: first and last. */
+/** When a MAC address was first and last seen on a board. */
 export interface Claim {
   readonly first: number;
   readonly last: number;
 }
 
 /**
- * What was said under one UUID about cards that go together. One machine is one board or, when some of its facts came
- * without a UUID, several. A board only grows, and in whatever order it is told the same things it becomes the same.
+ * Everything reported under one UUID for a group of related NICs. A machine is one board, or several if some of its
+ * facts had no UUID. A board only accumulates facts, and the result does not depend on their order.
  */
 export interface Board {
   readonly slot: number;
-  /** The UUID in canonical form; empty when none was told, or one that tells nothing. */
+  /** The canonical UUID; empty if none was reported or it is a placeholder. */
   readonly key: string;
   readonly claims: ReadonlyMap<MacAddress, Claim>;
-  /** As told. */
+  /** As reported. */
   readonly uuid?: Dated<string>;
-  /** Each address that it was seen to use, and when last. */
+  /** Each address that the board has used, and when it was last seen there. */
   readonly addresses: ReadonlyMap<string, number>;
   readonly boot?: Dated<BootSighting>;
-  /** The last reading of its Talos, also one of an earlier run. */
+  /** The latest Talos observation, possibly from an earlier run. */
   readonly reading?: Dated<TalosObservation>;
-  /** When it was read first, as far as anybody remembers. */
+  /** The earliest known Talos observation time. */
   readonly readSince?: number;
-  /** Who answered for it in this run. */
+  /** The responses received for it in this run. */
   readonly answers: Answers;
 }
 
 export const boardKeyOf = (uuid: string | undefined): string =>
   uuid !== undefined && isTellingUuid(uuid) ? canonicalUuid(uuid) : '';
 
-/** What two boards that turn out to be one say together. */
+/** Merges two boards that turn out to be the same. */
 export function joinBoards(one: Board, other: Board): Board {
   const claims = new Map(one.claims);
   for (const [mac, claim] of other.claims) claims.set(mac, joinClaims(claims.get(mac), claim));
@@ -52,7 +52,7 @@ export function joinBoards(one: Board, other: Board): Board {
   };
 }
 
-/** Firmware and Talos may be given different ones, and somebody else may use the same MAC address. */
+/** Firmware and Talos may get different addresses, and another host may use the same MAC address. */
 const mostAddresses = 4;
 
 export function joinAddresses(some: Board['addresses'], more: Board['addresses']): Board['addresses'] {
@@ -67,7 +67,7 @@ export const joinClaims = (before: Claim | undefined, claim: Claim): Claim =>
     ? claim
     : { first: Math.min(before.first, claim.first), last: Math.max(before.last, claim.last) };
 
-/** Of several boards: when one of them was read first. */
+/** The earliest `readSince` of several boards. */
 export function earliest(boards: readonly Board[]): Pick<Board, 'readSince'> {
   const times = boards.flatMap(({ readSince }) => readSince ?? []);
   return times.length === 0 ? {} : { readSince: Math.min(...times) };

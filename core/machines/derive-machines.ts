@@ -4,14 +4,16 @@ import { type Answer, type Answers, joinAnswers, liveAnswers, rivalsIn } from '.
 import { type Board, boardKeyOf, type Claim, type DatedPart, earliest, joinAddresses, joinClaims } from './board.ts';
 import { identityMacs, type MacConflict, type Machine, type MachineId, machineIdOf } from './machine.ts';
 
-/** A board that has a UUID or was read, or that stands alone, with what was said of its cards without a UUID. */
+/**
+ * A possible machine: a board that has a UUID, was inspected or stands alone, plus the UUID-less facts about its NICs.
+ */
 interface Candidate {
   readonly main: Board;
   readonly parts: Board[];
   readonly claims: Map<MacAddress, Claim>;
   readonly owned: Set<MacAddress>;
   readonly disputed: Map<MacAddress, Candidate[]>;
-  /** UUIDs that others told with its cards, and that nobody answers with. */
+  /** UUIDs that others reported with its MAC addresses and that no responding machine has. */
   readonly claimed: Set<string>;
 }
 
@@ -21,9 +23,10 @@ export interface DerivedMachine {
 }
 
 /**
- * The machines that a set of boards amounts to: all boards that are joined by MAC addresses, directly or by others.
- * A card belongs to who answers and has it, as he was read last; when several do, it is in conflict. When none does, it belongs to who
- * was read with it last, and only when nobody ever was, to who told it last: anybody can ask to boot with any MAC address and UUID.
+ * Derives machines from a set of boards that are connected, directly or transitively, by MAC addresses.
+ * A NIC belongs to the responding machine whose latest observation lists it; if there are several, it is in conflict.
+ * Otherwise it belongs to the machine last observed with it. Boot requests count only if no machine was ever observed
+ * with it, because any host can send one with any MAC address and UUID.
  */
 export function deriveMachines(boards: readonly Board[]): readonly DerivedMachine[] {
   const candidates = candidatesOf(boards);
@@ -56,7 +59,7 @@ function candidatesOf(boards: readonly Board[]): Candidate[] {
       alone.push(candidateOf(board, [board]));
       continue;
     }
-    // What was told under one UUID of cards that are shown to go together is of one machine.
+    // Boards with the same UUID whose NICs are shown to be related belong to one machine.
     const whole = new Set([board]);
     for (const { main } of sharing.filter(({ main }) => main.key === best.main.key)) {
       for (const part of parts.get(main) ?? []) whole.add(part);
@@ -67,13 +70,13 @@ function candidatesOf(boards: readonly Board[]): Candidate[] {
   return [...wholes.map((whole) => candidateOf(mainOf(whole), whole)), ...alone];
 }
 
-/** Who was read without a UUID has none, and is given none by who tells one with its MAC address. */
+/** A board inspected without a UUID stays without one, even if a boot request pairs a UUID with its MAC address. */
 const isItself = ({ key, reading }: Board): boolean => key !== '' || reading !== undefined;
 
-/** What somebody said who turned out not to be there adds to what is known of a machine, but never speaks for it. */
+/** Strips the Talos observations, so that a discarded candidate adds facts to a machine but never defines its state. */
 const withoutReading = ({ reading: _, readSince: __, ...board }: Board): Board => ({ ...board, answers: new Map() });
 
-/** The one with a UUID that was seen first. */
+/** The earliest seen board that has its own identity. */
 function mainOf(parts: readonly Board[]): Board {
   const firstOf = ({ claims }: Board) => Math.min(...claims.values().map(({ first }) => first));
   return parts.filter(isItself).reduce((one, other) => (firstOf(other) < firstOf(one) ? other : one));
@@ -111,7 +114,7 @@ function settle(mac: MacAddress, all: readonly Candidate[]): void {
 const hasCard = (mac: MacAddress, reading: Board['reading']): boolean =>
   reading !== undefined && identityMacs(reading.value).includes(mac);
 
-/** When he was read last with this card, or else seen with it. */
+/** When the candidate was last inspected with this NIC or, failing that, last seen with it. */
 function timeOf(mac: MacAddress, { parts, claims }: Candidate): number {
   const reading = latest(parts, 'reading');
   return (hasCard(mac, reading) ? reading?.at : claims.get(mac)?.last) ?? 0;
@@ -159,20 +162,20 @@ function machineOf(candidate: Candidate): Machine {
 const answersFor = (parts: readonly Board[]): readonly Answer[] =>
   liveAnswers(parts.map(({ answers }) => answers).reduce<Answers>(joinAnswers, new Map()));
 
-/** As its Talos reads it: firmware may write the same one in the other byte order, and a machine has one name. */
+/** Prefers the UUID as Talos reports it. Firmware may use the other byte order, and a machine needs one stable name. */
 function uuidOf({ main, parts }: Candidate): string | undefined {
   const read = latest(parts, 'reading')?.value.uuid;
   if (main.key !== '' && boardKeyOf(read) === main.key) return read;
   return (main.uuid ?? latest(parts, 'uuid'))?.value;
 }
 
-/** In the order in which they were seen first. */
+/** In order of first sighting. */
 function macsOf({ claims, owned }: Candidate): readonly MacAddress[] {
   const firstOf = (mac: MacAddress) => claims.get(mac)?.first ?? 0;
   return [...owned].sort((a, b) => firstOf(a) - firstOf(b) || (a < b ? -1 : 1));
 }
 
-/** A card that is in conflict names no machine by itself. */
+/** A MAC address that is in conflict cannot identify a machine on its own. */
 function idOf(candidate: Candidate): MachineId {
   const macs = macsOf(candidate);
   const own = macs.find((mac) => !candidate.disputed.has(mac));

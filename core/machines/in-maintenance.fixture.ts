@@ -1,6 +1,6 @@
 import type { TalosObservation } from './machine.ts';
 
-/** What tests do not care about in a machine that waits for its config. */
+/** Test defaults for a machine in maintenance mode. */
 export const inMaintenance = {
   mode: 'maintenance',
   stage: 'maintenance',

@@ -3,7 +3,7 @@ import { valuesOf } from '../values/vector.ts';
 import type { Machine, MachineId } from './machine.ts';
 import { machinesAt, type RackBook } from './rack-book.ts';
 
-/** The machines of a book by their ids, without a copy. */
+/** A map view of the machines in a `RackBook`, keyed by id, without copying. */
 export class MachineMap implements ReadonlyMap<MachineId, Machine> {
   readonly #book: RackBook;
 

@@ -6,8 +6,8 @@ import { machineListReport } from './machine-report.ts';
 
 const published = fileURLToPath(new URL('../../docs/machine-list.schema.json', import.meta.url));
 
-describe('the shape of what get machines -o json prints', () => {
-  it('is the one that is published for others to rely on', () => {
+describe('the schema of get machines -o json', () => {
+  it('matches the published schema', () => {
     expect(JSON.parse(readFileSync(published, 'utf8'))).toEqual(z.toJSONSchema(machineListReport));
   });
 });

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
 /**
- * What `get machines -o json` and `describe machine -o json` print: a stable shape, described in docs/discovery.md. A
- * fact that is absent is unknown, and `unknown` says why where somebody tried to read it. Sizes that may not fit a
- * double are decimal texts; times are ISO 8601.
+ * The output of `get machines -o json` and `describe machine -o json`: a stable format, described in docs/discovery.md.
+ * An absent fact is unknown; if reading it failed, `unknown` gives the reason. Sizes that may not fit a double are
+ * decimal strings, and times are ISO 8601.
  */
 const text = z.string();
 const count = z.int().nonnegative();
@@ -65,7 +65,7 @@ const disk = z.strictObject({
   transport: text.optional(),
   rotational: z.boolean(),
   readOnly: z.boolean(),
-  /** Absent when nobody has looked (yet) what is on it; empty when it is blank. */
+  /** Absent if the disk has not been probed yet; empty if it is blank. */
   contents: z
     .array(
       z.strictObject({
@@ -97,26 +97,28 @@ const disk = z.strictObject({
 export const machineReport = z.strictObject({
   apiVersion: z.literal('rackwright.dev/v1alpha1'),
   kind: z.literal('Machine'),
-  /** Of its entry in the rack file, when it is the one machine of one entry. */
+  /** Its name in the rack file, if machine and entry match one to one. */
   name: text.optional(),
-  /** By which people and files know it: its UUID, or its MAC addresses joined by `+`. */
+  /** Its UUID, or its MAC addresses joined by `+`. */
   identity: text,
   identityBy: z.enum(['uuid', 'macs']),
-  /** Why it is not known by its UUID. */
+  /** Why the UUID is not used as its identity. */
   identityReason: text.optional(),
   macs: z.array(text),
   uuid: text.optional(),
   address: text.optional(),
   /**
-   * `maintenance`, `configured`: its Talos answers. `booting`: its firmware asked for a boot file. `seen`: it took an
-   * address. `silent`: it answered once, and all that is told is from then.
+   * - `maintenance`, `configured`: the Talos API responds.
+   * - `booting`: its firmware requested a boot file.
+   * - `seen`: it acquired an address.
+   * - `silent`: it is unreachable, and all data is from its last response.
    */
   state: z.enum(['maintenance', 'configured', 'booting', 'seen', 'silent']),
-  /** Talos' own word for what it does. */
+  /** The Talos machine stage. */
   stage: text.optional(),
-  /** Why nothing will be written on it. */
+  /** Why the machine is held, so that nothing is written to it. */
   held: text.optional(),
-  /** Why no operation touches it. */
+  /** Why the machine is locked against all operations. */
   locked: text.optional(),
   conflicts: z.array(z.strictObject({ mac: text, others: z.array(text) })),
   firstSeen: text.optional(),
@@ -127,7 +129,7 @@ export const machineReport = z.strictObject({
     .strictObject({
       version: text,
       mode: z.enum(['maintenance', 'configured']),
-      /** When this was read. */
+      /** When this was observed. */
       readAt: text,
       ready: z.boolean(),
       unmetConditions: z.array(text),
@@ -143,12 +145,12 @@ export const machineReport = z.strictObject({
   switchPorts: z.array(z.strictObject({ link: z.string(), switch: z.string(), port: z.string() })).optional(),
   links: z.array(link).optional(),
   disks: z.array(disk).optional(),
-  /** Partitions of an earlier install of Talos. */
+  /** Partitions left by an earlier Talos install. */
   leftovers: z.array(z.strictObject({ disk: text, partition: text, label: text, mayHold: text })).optional(),
   unknown: z.array(z.strictObject({ fact: text, why: text, mayPass: z.literal(true).optional() })),
 });
 
-/** An address at which somebody answers who does not tell which machine it is. */
+/** An address with a responder that could not be identified. */
 const strangerReport = z.strictObject({ address: text, reason: text });
 
 export const machineListReport = z.strictObject({

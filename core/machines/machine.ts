@@ -1,18 +1,18 @@
 import type { MacAddress } from '../values/mac-address.ts';
 
-/** Names one physical machine for as long as this process runs: the MAC address that was seen of it first. */
+/** Identifies one physical machine for the lifetime of this process: its first seen MAC address. */
 export type MachineId = string & { readonly __brand: 'MachineId' };
 
 export const machineIdOf = (mac: MacAddress): MachineId => mac as string as MachineId;
 
-/** What a machine's firmware told us when it asked for a boot file. */
+/** What the firmware reported in a boot request. */
 export interface BootSighting {
   readonly firmware: string;
-  /** The file or URL that it was given last; absent while it is held. */
+  /** The last file or URL offered; absent while the machine is held. */
   readonly offered?: string;
 }
 
-/** A thing that is on a disk or on one of its partitions, or a device that is made of it. */
+/** Something found on a disk or partition, or a device built on it. */
 export interface DiskContent {
   readonly kind:
     | 'partition-table'
@@ -26,32 +26,32 @@ export interface DiskContent {
     | 'swap'
     | 'talos'
     | 'device-mapper'
-    /** A partition in which nobody recognised anything, or that nobody has looked at. */
+    /** A partition whose contents were not recognised or not probed. */
     | 'unknown'
     | 'other';
   /** Kernel name of the disk or partition. */
   readonly on: string;
-  /** As Talos names it: `gpt`, `xfs`, `lvm2-pv`; absent for a user, and where nothing was recognised. */
+  /** The Talos format name: `gpt`, `xfs`, `lvm2-pv`. Absent for a holder device and for unrecognised contents. */
   readonly format?: string;
-  /** Of a partition. */
+  /** The partition label. */
   readonly label?: string;
-  /** Kernel name of the device that is made of it: `md0`, `dm-3`, `drbd1000`. */
+  /** Kernel name of the holder device built on it: `md0`, `dm-3`, `drbd1000`. */
   readonly user?: string;
 }
 
-/** What lies on a disk and where: what is needed to find it again when the table of its partitions is gone. */
+/** A volume and its position on a disk: enough to recover it after the partition table is lost. */
 export interface DiskVolume {
   /** Kernel name of the disk or partition. */
   readonly on: string;
-  /** As Talos names it: `gpt`, `xfs`, `lvm2-pv`; absent where nothing was recognised. */
+  /** The Talos format name: `gpt`, `xfs`, `lvm2-pv`. Absent for unrecognised contents. */
   readonly format?: string;
-  /** Of the filesystem, the physical volume, the array; of a GPT that of the disk. */
+  /** UUID of the filesystem, physical volume or array; for a GPT, the disk GUID. */
   readonly uuid?: string;
   readonly label?: string;
-  /** From the beginning of the disk; Talos before v1.12 does not tell it. */
+  /** Offset from the start of the disk. Talos reports it from v1.12 on. */
   readonly offsetBytes?: number;
   readonly sizeBytes: number;
-  /** As its table has it; `type` is a GUID. */
+  /** The partition table entry; `type` is a GUID. */
   readonly partition?: {
     readonly index: number;
     readonly uuid?: string;
@@ -68,19 +68,19 @@ export interface Disk {
   readonly model?: string;
   readonly serial?: string;
   readonly wwid?: string;
-  /** Where it is plugged in, as `/dev/disk/by-path` names that: the next disk there has the same. */
+  /** The physical slot, as named in `/dev/disk/by-path`. A replacement disk in the same slot has the same value. */
   readonly slot?: string;
-  /** `nvme`, `sata`, `virtio`, …; empty for what is not a physical disk. */
+  /** `nvme`, `sata`, `virtio`, …; empty if it is not a physical disk. */
   readonly transport?: string;
   readonly rotational: boolean;
   readonly readOnly: boolean;
-  /** What is on it now, in words: partition tables, filesystems, LVM, RAID …, in the order found. */
+  /** Its current contents as text, in the order found: partition tables, filesystems, LVM, RAID … */
   readonly signatures: readonly string[];
-  /** The same, for programs. */
+  /** The same as structured data. */
   readonly contents?: readonly DiskContent[];
-  /** Where it lies; absent when nothing was recognised. */
+  /** Positions of the contents; absent if nothing was recognised. */
   readonly layout?: readonly DiskVolume[];
-  /** Nobody has looked (yet) what is on it, so that no signatures mean nothing. */
+  /** The disk has not been probed yet, so empty `signatures` do not mean that it is blank. */
   readonly isUnprobed?: boolean;
 }
 
@@ -98,13 +98,13 @@ export interface Link {
   readonly vendor?: string;
   readonly product?: string;
   readonly mtu?: number;
-  /** By which Talos knows it, too: `enx525400000001`. */
+  /** Alternative names that Talos accepts: `enx525400000001`. */
   readonly altNames?: readonly string[];
-  /** Of a bond: its mode as Talos writes it, such as `802.3ad`, and the names of the ports in it. */
+  /** For a bond: its mode in Talos notation, such as `802.3ad`, and the names of its ports. */
   readonly bond?: { readonly mode: string; readonly ports: readonly string[] };
 }
 
-/** What the board says of itself (SMBIOS type 1); what it leaves out is absent. */
+/** SMBIOS type 1 (system information). Fields that the board does not report are absent. */
 export interface SystemInformation {
   readonly vendor?: string;
   readonly product?: string;
@@ -122,44 +122,44 @@ export interface Processor {
   readonly maxSpeedMHz?: number;
 }
 
-/** A slot that holds a module. */
+/** A populated memory slot. */
 export interface MemoryModule {
   readonly slot?: string;
   readonly sizeMiB: number;
-  /** Megatransfers a second, as SMBIOS counts it. */
+  /** Megatransfers per second, as reported by SMBIOS. */
   readonly speedMTs?: number;
   readonly vendor?: string;
   readonly serial?: string;
   readonly part?: string;
 }
 
-/** What does not change while a machine is up. Absent is unknown: `TalosObservation.unknown` says why. */
+/** Facts that are constant while a machine is up. An absent field is unknown; `TalosObservation.unknown` says why. */
 export interface Hardware {
   readonly system?: SystemInformation;
   readonly processors?: readonly Processor[];
   readonly memory?: { readonly totalMiB: number; readonly modules: readonly MemoryModule[] };
   readonly firmwareMode?: 'uefi' | 'bios';
   readonly secureBoot?: boolean;
-  /** Where its cables end, as the switches say by LLDP. */
+  /** The switch ports that it is cabled to, from LLDP. */
   readonly switchPorts?: readonly { readonly link: string; readonly switch: string; readonly port: string }[];
 }
 
-/** What is built into the Talos that runs. */
+/** What the running Talos image contains. */
 export interface TalosImage {
-  /** Id of the Image Factory's schematic; absent for an image that is of none. */
+  /** Image Factory schematic id; absent if the image has none. */
   readonly schematic?: string;
   /** System extensions by name: `drbd`, `realtek-firmware`. */
   readonly extensions: readonly string[];
 }
 
-/** A partition that an earlier install of Talos left. */
+/** A partition left by an earlier Talos install. */
 export interface Leftover {
-  /** Kernel names of the disk and of the partition on it. */
+  /** Kernel names of the disk and the partition. */
   readonly disk: string;
   readonly partition: string;
-  /** As Talos labels its partitions: META, STATE, EPHEMERAL … */
+  /** The Talos partition label: META, STATE, EPHEMERAL … */
   readonly label: string;
-  /** What may be on it that somebody could miss. */
+  /** What data of value the partition may contain. */
   readonly mayHold:
     | 'metadata'
     | 'machine config'
@@ -170,41 +170,44 @@ export interface Leftover {
     | 'user data';
 }
 
-/** A fact that nobody could read, and why: never to be taken for one that is not so. */
+/** A fact that could not be read, and why. It must never be treated as false. */
 export interface UnknownFact {
   readonly fact: string;
   readonly why: string;
-  /** A later reading may tell it; absent when this machine, as it runs now, never will. */
+  /** A later read may succeed. Absent if the machine cannot report it as it is running now. */
   readonly mayPass?: true;
 }
 
-/** `maintenance`: waits for a config and believes anybody. `configured`: speaks only to holders of the cluster's keys. */
+/**
+ * `maintenance`: waiting for a machine config, unauthenticated. `configured`: requires a client certificate of the
+ * cluster.
+ */
 export type TalosMode = 'maintenance' | 'configured';
 
-/** One reading of a machine that runs Talos: observed facts only, nothing that we wish. */
+/** One observation of a machine running Talos. It holds observed state only, never desired state. */
 export interface TalosObservation {
   readonly address: string;
   readonly mode: TalosMode;
-  /** In maintenance mode: of the certificate that it showed, base64 of SHA-256, as on the machine's console. */
+  /** In maintenance mode: the SHA-256 fingerprint of its certificate in base64, as shown on its console. */
   readonly fingerprint?: string;
-  /** Talos' word: booting, installing, maintenance, running, rebooting … */
+  /** The Talos machine stage: booting, installing, maintenance, running, rebooting … */
   readonly stage: string;
   readonly isReady: boolean;
   readonly unmetConditions: readonly string[];
   /** Talos version with the leading v. */
   readonly version: string;
-  /** Changes with every boot: when the running system first described its hardware. */
+  /** Changes on every boot: the time at which the running system first reported its hardware. */
   readonly bootMark: string;
   /** SMBIOS UUID, lower case. */
   readonly uuid?: string;
   readonly links: readonly Link[];
   readonly addresses: readonly { readonly link: string; readonly cidr: string }[];
   readonly disks: readonly Disk[];
-  /** Kernel name of the disk that Talos is installed on; absent when it is not installed. */
+  /** Kernel name of the disk that Talos is installed on; absent if it is not installed. */
   readonly systemDisk?: string;
   /**
-   * In maintenance mode: it has found a META partition since it started. Until the next start it takes itself for installed and
-   * writes no disk, also when that partition is gone.
+   * In maintenance mode: Talos has found a META partition during this boot. Until it reboots it considers itself
+   * installed and writes no disk, even if that partition has been wiped.
    */
   readonly holdsMeta?: true;
   readonly hardware?: Hardware;
@@ -214,52 +217,55 @@ export interface TalosObservation {
   readonly unknown?: readonly UnknownFact[];
 }
 
-/** USB network of a management controller: many boards are sold with one and the same address there. */
+/** Drivers of BMC USB network interfaces, which have the same MAC address on many boards. */
 const managementDrivers: ReadonlySet<string> = new Set(['cdc_eem', 'cdc_ether', 'cdc_ncm', 'cdc_subset', 'rndis_host']);
 
-/** The MAC addresses by which a machine can be told from others. */
+/** The MAC addresses that can identify a machine. */
 export const identityMacs = ({ links }: Pick<TalosObservation, 'links'>): readonly MacAddress[] =>
   links.filter(({ isPhysical, driver = '' }) => isPhysical && !managementDrivers.has(driver)).map(({ mac }) => mac);
 
-/** A MAC address that other machines have, too, as they answer: a card that was moved, or a copied address. */
+/** A MAC address that other responding machines also have, because a NIC was moved or the address was cloned. */
 export interface MacConflict {
   readonly mac: MacAddress;
-  /** The others: each by its UUID, or by its first MAC address. */
+  /** The other machines, each by UUID or first MAC address. */
   readonly others: readonly string[];
 }
 
-/** Somebody who says that he is this machine, and proves with a certificate only that he is not the others who say so. */
+/** A host that claims to be this machine. Its certificate only distinguishes it from the other claimants. */
 export interface Rival {
   readonly address: string;
   /** As in `TalosObservation`. */
   readonly fingerprint: string;
 }
 
-/** Everything observed of one machine. */
+/** Everything observed about one machine. */
 export interface Machine {
   readonly id: MachineId;
-  /** In the order in which they were seen first. */
+  /** In order of first sighting. */
   readonly macs: readonly MacAddress[];
-  /** As the machine tells it, be it blank or a default: see core/machines/identity.ts. */
+  /** As reported, even if blank or a vendor default; see core/machines/identity.ts. */
   readonly uuid?: string;
-  /** The last address that it was seen to use. */
+  /** Its last known address. */
   readonly address?: string;
-  /** When there are more: the last ones, each with the moment (milliseconds since 1970) in which it was seen last. */
+  /** If it had several addresses: the most recent ones, each with when it was last seen (epoch milliseconds). */
   readonly addresses?: readonly { readonly address: string; readonly at: number }[];
   readonly boot?: BootSighting;
-  /** The last reading, while the machine answers. */
+  /** The latest observation, while the machine is reachable. */
   readonly talos?: TalosObservation;
-  /** The last reading, be it from an earlier run or from before the machine fell silent, and when it was made. */
+  /** The latest observation and its time, even if it is from an earlier run or the machine is now unreachable. */
   readonly lastReading?: { readonly at: number; readonly observation: TalosObservation };
-  /** When it was read first, in milliseconds since 1970. */
+  /** Time of the first observation, in epoch milliseconds. */
   readonly readSince?: number;
-  /** Milliseconds since 1970 of the first and the last sign of it. */
+  /** First and last sighting, in epoch milliseconds. */
   readonly firstSeen?: number;
   readonly lastSeen?: number;
-  /** Other UUIDs that were told with its MAC addresses since it was read last: anybody can tell one, so they are shown and hold nothing. */
+  /**
+   * Other UUIDs reported with its MAC addresses since the latest observation. They can be spoofed, so they are shown
+   * but do not hold the machine.
+   */
   readonly claimed?: readonly string[];
-  /** Not empty: nobody can tell which machine this is, and nothing may be written on it. */
+  /** If not empty, the machine's identity is ambiguous and nothing may be written to it. */
   readonly conflicts?: readonly MacConflict[];
-  /** All who answer as this machine right now, when those are several: the same holds. */
+  /** The hosts that currently respond as this machine, if there are several. This also blocks writes. */
   readonly rivals?: readonly Rival[];
 }

@@ -5,17 +5,17 @@ import { type Board, boardKeyOf, joinBoards } from './board.ts';
 import { deriveMachines } from './derive-machines.ts';
 import type { Machine } from './machine.ts';
 
-/** What was said of boards, and the machines that it amounts to. */
+/** An indexed store of boards and of the machines derived from them. */
 export interface RackBook {
   readonly boards: Vector<Board>;
-  /** Each at the slot of its main board. */
+  /** Each machine is stored at the slot of its main board. */
   readonly machines: Vector<Machine>;
   readonly boardsOfMac: TextIndex<readonly number[]>;
   readonly machinesOfMac: TextIndex<readonly number[]>;
   readonly machinesOfUuid: TextIndex<readonly number[]>;
   readonly slots: number;
   readonly size: number;
-  /** When the last fact was seen. */
+  /** Time of the latest fact. */
   readonly latest: number;
 }
 
@@ -36,7 +36,7 @@ export const boardsAt = ({ boards }: RackBook, slots: Iterable<number>): readonl
 export const machinesAt = ({ machines }: RackBook, slots: readonly number[] = []): readonly Machine[] =>
   slots.flatMap((slot) => at(machines, slot) ?? []);
 
-/** The slots of the boards that were seen with any of these MAC addresses. */
+/** The slots of the boards seen with any of these MAC addresses. */
 export const boardsWith = ({ boardsOfMac }: RackBook, macs: Iterable<MacAddress>): readonly number[] => [
   ...new Set([...macs].flatMap((mac) => getText(boardsOfMac, mac) ?? [])),
 ];
@@ -46,7 +46,7 @@ export const replaceBoard = (book: RackBook, board: Board): RackBook => ({
   boards: put(book.boards, board.slot, board),
 });
 
-/** Joins what is said with all that was said under the same UUID of any of its cards. */
+/** Merges a board with all boards that have the same UUID and share one of its MAC addresses. */
 export function tell(book: RackBook, said: Board): RackBook {
   const same = boardsAt(book, boardsWith(book, said.claims.keys())).filter(({ key }) => key === said.key);
   const joined = same.reduce((all, board) => joinBoards(board, all), said);
@@ -63,10 +63,13 @@ export function tell(book: RackBook, said: Board): RackBook {
   return { ...told, boardsOfMac };
 }
 
-/** Anybody can ask to boot with the MAC address of a machine, and tell a new UUID each time: of so many the last ones are kept. */
+/**
+ * Any host can send boot requests with a machine's MAC address and a new UUID each time, so only the most recent are
+ * retained.
+ */
 const mostClaims = 8;
 
-/** Without the oldest of those that only said that they have this card, when they are too many. */
+/** Evicts the oldest board that claims this MAC address without having been inspected, if there are too many. */
 export function forgetClaim(book: RackBook, { claims }: Board): RackBook {
   const claiming = boardsAt(book, boardsWith(book, claims.keys())).filter(
     (one) => one.key !== '' && one.reading === undefined && one.claims.size === 1,
@@ -79,7 +82,7 @@ export function forgetClaim(book: RackBook, { claims }: Board): RackBook {
   );
 }
 
-/** Without all that was said of these MAC addresses and of what hangs together with them. */
+/** Removes the boards with these MAC addresses and all boards connected to them. */
 export function forget(book: RackBook, macs: readonly MacAddress[]): RackBook {
   return boardsAround(book, macs).reduce(without, book);
 }
@@ -89,14 +92,14 @@ function without(book: RackBook, { slot, claims }: Board): RackBook {
   return { ...left, boardsOfMac: move(left.boardsOfMac, slot, [...claims.keys()], []) };
 }
 
-/** Works out anew the machines of all boards that hang together with this one. */
+/** Derives the machines again for all boards connected to this one. */
 export function settle(book: RackBook, said: Board): RackBook {
   const reached = boardsAround(book, said.claims.keys());
   const derived = new Map(deriveMachines(reached).map(({ slot, machine }) => [slot, machine]));
   return reached.reduce((settled, { slot }) => setMachine(settled, slot, derived.get(slot)), book);
 }
 
-/** All boards that hang together with these MAC addresses, directly or by others. */
+/** All boards connected to these MAC addresses, directly or transitively. */
 export function boardsAround(book: RackBook, macs: Iterable<MacAddress>): readonly Board[] {
   const reached = new Map<number, Board>();
   const waiting = [...boardsWith(book, macs)];
@@ -123,7 +126,7 @@ function setMachine(book: RackBook, slot: number, machine: Machine | undefined):
   };
 }
 
-/** The index with the slot taken out where only `from` has it, and put in where only `to` has it. */
+/** Removes the slot from keys that are only in `from`, and adds it to keys that are only in `to`. */
 function move(
   index: TextIndex<readonly number[]>,
   slot: number,

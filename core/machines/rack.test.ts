@@ -25,23 +25,23 @@ const talos = (address: string, macs: number[], uuid = 'u'): Fact => ({
 });
 
 describe('observe', () => {
-  it('joins what was seen of one MAC address', () => {
+  it('merges sightings of one MAC address', () => {
     const rack = seeAll(boot(1, 'u1'), { kind: 'address', mac: mac(1), address: '10.0.0.9' });
     expect([...rack.machines.values()]).toMatchObject([{ macs: [mac(1)], uuid: 'u1', address: '10.0.0.9' }]);
   });
 
-  it('finds out that two network cards belong to one machine, and keeps the id of the first', () => {
+  it('merges two NICs of one machine and keeps the id of the first', () => {
     const rack = seeAll(boot(1), boot(2), talos('10.0.0.9', [2, 1]));
     expect(rack.machines.size).toBe(1);
     expect(machineWithMac(rack, mac(2))).toMatchObject({ id: mac(1), macs: [mac(1), mac(2)], address: '10.0.0.9' });
   });
 
-  it('never takes two machines for one because their UUIDs are equal', () => {
+  it('never merges two machines because their UUIDs are equal', () => {
     const rack = seeAll(talos('10.0.0.8', [1], 'same'), talos('10.0.0.9', [2], 'same'));
     expect([...rack.machines.values()].map((machine) => machine.address)).toEqual(['10.0.0.8', '10.0.0.9']);
   });
 
-  it('does not recognise a machine by a link that is not physical', () => {
+  it('does not identify a machine by a virtual link', () => {
     const fact = talos('10.0.0.9', [1]) as Fact & { kind: 'talos' };
     const virtual = {
       ...fact.observation,
@@ -50,7 +50,7 @@ describe('observe', () => {
     expect(seeAll({ kind: 'talos', observation: virtual }).machines.size).toBe(0);
   });
 
-  it('forgets the last reading of a machine that went silent, not the machine', () => {
+  it('clears the live observation of an unreachable machine but keeps the machine', () => {
     const before = seeAll(talos('10.0.0.9', [1]));
     const { id } = machineWithMac(before, mac(1))!;
     const after = observe(before, { kind: 'silent', id, address: '10.0.0.9' });
@@ -60,13 +60,13 @@ describe('observe', () => {
     expect(machineWithMac(after, mac(1))?.lastReading?.observation.address).toBe('10.0.0.9');
   });
 
-  it('knows a machine again that answers after it was silent', () => {
+  it('recognises a machine that becomes reachable again', () => {
     const { id } = machineWithMac(seeAll(talos('10.0.0.9', [1])), mac(1))!;
     const rack = seeAll(talos('10.0.0.9', [1]), { kind: 'silent', id, address: '10.0.0.9' }, talos('10.0.0.9', [1]));
     expect(machineWithMac(rack, mac(1))?.talos).toBeDefined();
   });
 
-  it('takes what an earlier run knew for its identity and its age, not for its state now', () => {
+  it('uses facts from an earlier run for identity and age, not for current state', () => {
     const before = machineWithMac(seeAll(boot(2), { ...talos('10.0.0.9', [1, 2], uuid('a')), at: 7000 }), mac(1))!;
     const rack = seeAll({ kind: 'known', at: before.lastSeen!, machine: { ...before, firstSeen: 1, lastSeen: 7000 } });
     const machine = machineWithMac(rack, mac(2))!;
@@ -80,8 +80,8 @@ describe('observe', () => {
 const uuid = (letter: string) => `4c4c4544-0051-3010-8051-${letter.repeat(12)}`;
 const macsOf = (rack: Rack) => [...rack.machines.values()].map(({ macs }) => [...macs].sort()).sort();
 
-describe('the identity of machines', () => {
-  it('keeps two boards with one UUID apart, and names neither by it', () => {
+describe('machine identity', () => {
+  it('keeps two boards with the same UUID apart and identifies neither by it', () => {
     const rack = seeAll(talos('10.0.0.8', [1, 2], uuid('a')), talos('10.0.0.9', [3], uuid('a')));
     expect(macsOf(rack)).toEqual([[mac(1), mac(2)], [mac(3)]]);
     for (const machine of rack.machines.values()) {
@@ -94,10 +94,10 @@ describe('the identity of machines', () => {
     expect(machinesWithUuid(rack, uuid('a'))).toHaveLength(2);
   });
 
-  it('names a machine by a UUID of its own, also when its firmware writes it the other way round', () => {
+  it('identifies a machine by a unique UUID, even if its firmware swaps the byte order', () => {
     const byFirmware = boot(1, '44454c4c-5100-1030-8051-aaaaaaaaaaaa');
     const byTalos = talos('10.0.0.8', [1, 2], uuid('a'));
-    // Before Talos runs, and when it boots once more: then both have told their UUID, and neither is out of date.
+    // Before Talos runs, and on a later boot, when both firmware and Talos have reported a current UUID.
     for (const facts of [
       [byFirmware, byTalos],
       [byTalos, byFirmware],
@@ -116,7 +116,7 @@ describe('the identity of machines', () => {
     '03000200-0400-0500-0006-000700080009',
     '00020003-0004-0005-0006-000700080009',
     'Not Settable',
-  ])('names no machine by the UUID %s, and does not join by it', (blank) => {
+  ])('neither identifies nor merges machines by the UUID %s', (blank) => {
     const rack = seeAll(talos('10.0.0.8', [1], blank), talos('10.0.0.9', [2], blank));
     expect(rack.machines.size).toBe(2);
     for (const machine of rack.machines.values()) {
@@ -124,7 +124,7 @@ describe('the identity of machines', () => {
     }
   });
 
-  it('shows a network card that was moved as a conflict of both, until the one is read without it', () => {
+  it('reports a moved NIC as a conflict on both machines until one is observed without it', () => {
     const moved = seeAll(talos('10.0.0.8', [1, 2], uuid('a')), talos('10.0.0.9', [2, 3], uuid('b')));
     expect([...moved.machines.values()].map(({ uuid, conflicts }) => ({ uuid, conflicts }))).toEqual([
       { uuid: uuid('a'), conflicts: [{ mac: mac(2), others: [uuid('b')] }] },
@@ -136,7 +136,7 @@ describe('the identity of machines', () => {
     expect(machineWithMac(after, mac(2))?.uuid).toBe(uuid('b'));
   });
 
-  it('gives the cards to a new mainboard once the old one does not answer, as when it was replaced', () => {
+  it('assigns the NICs to a replacement mainboard once the old one is unreachable', () => {
     const swapped = [talos('10.0.0.8', [1, 2], uuid('a')), talos('10.0.0.9', [1, 2], uuid('b'))] as const;
     const both = seeAll(...swapped);
     const old = [...both.machines.values()].find((machine) => machine.uuid === uuid('a'))!;
@@ -145,7 +145,7 @@ describe('the identity of machines', () => {
     expect(machineWithMac(after, mac(1))?.conflicts).toBeUndefined();
   });
 
-  it('leaves a card with who answers, whatever UUID is told with it, and shows what was told until he is read again', () => {
+  it('leaves a NIC with the responding machine and shows spoofed UUIDs until the next observation', () => {
     const read = talos('10.0.0.8', [1, 2], uuid('a'));
     const claimed = seeAll(read, boot(2, uuid('b')), boot(1, uuid('c')));
     expect([...claimed.machines.values()]).toMatchObject([
@@ -153,14 +153,14 @@ describe('the identity of machines', () => {
     ]);
     expect(machineWithMac(claimed, mac(2))).not.toHaveProperty('conflicts');
     expect(machineWithMac(observe(claimed, read), mac(2))).not.toHaveProperty('claimed');
-    // Also while he boots again, and when his board has no UUID of its own.
+    // Also while it reboots, and if its board has no unique UUID.
     const silent = observe(claimed, { kind: 'silent', id: mac(1) as never, address: '10.0.0.8' });
     expect([...silent.machines.values()]).toMatchObject([{ uuid: uuid('a'), macs: [mac(1), mac(2)] }]);
     const blank = seeAll(talos('10.0.0.8', [1], ''), boot(1, uuid('b')));
     expect([...blank.machines.values()]).toMatchObject([{ uuid: '', claimed: [uuid('b')] }]);
   });
 
-  it('gives a moved card to the machine that answers with it, beside another one that does not say so any more', () => {
+  it('assigns a moved NIC to the machine that still reports it', () => {
     const moved = seeAll(talos('10.0.0.8', [1, 2], uuid('a')), boot(2, uuid('b')), talos('10.0.0.9', [2], uuid('b')));
     for (const machine of moved.machines.values()) {
       expect(machine.conflicts?.[0]?.mac).toBe(mac(2));
@@ -169,13 +169,13 @@ describe('the identity of machines', () => {
     expect(machineWithMac(observe(moved, talos('10.0.0.8', [1], uuid('a'))), mac(2))?.uuid).toBe(uuid('b'));
   });
 
-  it('believes the running system when firmware told another UUID before', () => {
+  it('prefers the UUID from Talos over a different one from firmware', () => {
     const rack = seeAll(boot(1, uuid('f')), talos('10.0.0.8', [1], uuid('a')));
     expect([...rack.machines.values()]).toMatchObject([{ uuid: uuid('a'), boot: { firmware: 'uefi-http' } }]);
     expect(machineWithMac(rack, mac(1))?.conflicts).toBeUndefined();
   });
 
-  it("does not join machines by the address of their management controller's USB network", () => {
+  it('does not merge machines by the MAC address of a BMC USB interface', () => {
     const usb: Link = { name: 'enx', mac: mac(9), isUp: true, isPhysical: true, driver: 'rndis_host' };
     const withUsb = (fact: Fact): Fact =>
       fact.kind === 'talos'
@@ -206,8 +206,8 @@ const someFact: fc.Arbitrary<Fact> = fc.oneof(
 const withTimes = (facts: readonly Fact[]) => facts.map((fact, index): Fact => ({ ...fact, at: 1000 + index }));
 const byId = (rack: Rack): readonly Machine[] => [...rack.machines.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 
-describe('observe, whatever is seen', () => {
-  it('gives the same rack in any order of the facts', () => {
+describe('observe, for arbitrary facts', () => {
+  it('returns the same rack for any order of facts', () => {
     fc.assert(
       fc.property(
         fc.array(someFact, { maxLength: 8 }).chain((facts) => {
@@ -222,7 +222,7 @@ describe('observe, whatever is seen', () => {
     );
   });
 
-  it('never makes one machine of two that were read with UUIDs of their own', () => {
+  it('never merges two machines observed with distinct UUIDs', () => {
     fc.assert(
       fc.property(fc.array(someFact, { maxLength: 10 }), (facts) => {
         const rack = seeAll(...facts);
@@ -243,7 +243,7 @@ describe('observe, whatever is seen', () => {
     );
   });
 
-  it('loses no MAC address, counts its machines, and finds each by its id, its MAC and its UUID', () => {
+  it('keeps every MAC address, counts machines, and finds each by id, MAC and UUID', () => {
     fc.assert(
       fc.property(fc.array(someFact, { maxLength: 10 }), (facts) => {
         const rack = seeAll(...facts);
@@ -263,7 +263,7 @@ describe('observe, whatever is seen', () => {
     );
   });
 
-  it('leaves the rack as it was', () => {
+  it('does not mutate its input', () => {
     fc.assert(
       fc.property(fc.array(someFact, { maxLength: 6 }), someFact, (facts, last) => {
         const rack = seeAll(...facts);

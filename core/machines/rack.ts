@@ -19,17 +19,17 @@ import {
 } from './rack-book.ts';
 
 /**
- * A thing that was seen. Facts are the only way in which the boot loop and the plan loop meet. `at`: milliseconds since
- * 1970; when left out, a moment after all that was seen before.
+ * An observation. Facts are the only link between the boot loop and the plan loop. `at` is in epoch milliseconds and
+ * defaults to just after the latest fact.
  */
 export type Fact = { readonly at?: number } & (
   | { readonly kind: 'boot'; readonly mac: MacAddress; readonly uuid?: string; readonly boot: BootSighting }
   | { readonly kind: 'address'; readonly mac: MacAddress; readonly address: string; readonly uuid?: string }
-  /** `since`: when the reading began, in milliseconds since 1970; `at` when left out. */
+  /** `since`: when the read started, in epoch milliseconds. Defaults to `at`. */
   | { readonly kind: 'talos'; readonly observation: TalosObservation; readonly since?: number }
-  /** Nobody answers for the machine at this address any more. */
+  /** The machine became unreachable at this address. */
   | { readonly kind: 'silent'; readonly id: MachineId; readonly address: string }
-  /** What an earlier run knew of a machine: good for its identity, never for its state now. */
+  /** A machine recorded by an earlier run. Valid for its identity, never for its current state. */
   | { readonly kind: 'known'; readonly machine: KnownMachine }
 );
 
@@ -38,17 +38,17 @@ export type KnownMachine = Pick<Machine, 'macs' | 'uuid' | 'address' | 'addresse
   readonly lastSeen: number;
 };
 
-/** All machines seen so far. Immutable: a new fact gives a new rack, in a time that hardly depends on their number. */
+/** All machines seen so far. Immutable: each fact yields a new rack, in nearly constant time. */
 export interface Rack {
   readonly machines: ReadonlyMap<MachineId, Machine>;
-  /** How the machines follow from what was seen; a rack without it has been put together by hand. */
+  /** The store that the machines are derived from; absent for a rack built by hand. */
   readonly book?: RackBook;
 }
 
 /**
- * The rack with this fact in it. Two sightings are of the same machine when they share a MAC address of a physical
- * link and their UUIDs do not say otherwise; a UUID alone never joins, because boards are sold with equal or blank ones.
- * The same facts give the same machines in whatever order they arrive, as long as their times differ.
+ * Applies a fact to the rack. Two sightings are the same machine if they share the MAC address of a physical link and
+ * their UUIDs do not conflict. A UUID alone never merges machines, because boards ship with duplicate or blank ones.
+ * The result does not depend on the order of facts, provided that their times differ.
  */
 export function observe(rack: Rack, fact: Fact): Rack {
   const book = rack.book ?? emptyBook;
@@ -60,7 +60,7 @@ export function observe(rack: Rack, fact: Fact): Rack {
   return rackOf(settle(forgetClaim(told, said), said));
 }
 
-/** The rack as if nobody had seen the machines with these MAC addresses. */
+/** Removes all facts about the machines with these MAC addresses. */
 export const forgetMachines = (rack: Rack, macs: readonly MacAddress[]): Rack =>
   rack.book === undefined ? rack : rackOf(forget(rack.book, macs));
 
@@ -73,18 +73,18 @@ export function machineWithMac(rack: Rack, mac: MacAddress): Machine | undefined
   );
 }
 
-/** The machines that tell this UUID, in either byte order: more than one when boards share it. */
+/** The machines that report this UUID, in either byte order. There are several if boards share it. */
 export function machinesWithUuid(rack: Rack, uuid: string): readonly Machine[] {
   const key = boardKeyOf(uuid);
   const isThis = (machine: Machine) =>
     machine.uuid === uuid || (key !== '' && machine.uuid !== undefined && boardKeyOf(machine.uuid) === key);
   const { book } = rack;
-  // A UUID that tells nothing joins nobody, and is not indexed.
+  // Placeholder UUIDs are not indexed.
   if (book === undefined || key === '') return [...rack.machines.values()].filter(isThis);
   return machinesAt(book, getText(book.machinesOfUuid, key));
 }
 
-/** The machines that hang together with these MAC addresses. Of whoever tells the same UUID there may be a thousand. */
+/** The machines connected to these MAC addresses. Excludes those that only share a UUID, which may be thousands. */
 export function machinesJoined(rack: Rack, macs: readonly MacAddress[]): readonly Machine[] {
   const { book } = rack;
   if (book === undefined) return [...rack.machines.values()];
@@ -93,8 +93,7 @@ export function machinesJoined(rack: Rack, macs: readonly MacAddress[]): readonl
 }
 
 /**
- * The machines of which something else may be true after a fact about these MAC addresses: those that hang together with
- * them, and those that tell the same UUID.
+ * The machines that a fact about these MAC addresses can affect: those connected to them and those with the same UUID.
  */
 export function machinesAround(rack: Rack, macs: readonly MacAddress[]): readonly Machine[] {
   const around = machinesJoined(rack, macs);
@@ -117,7 +116,7 @@ export function macsOfFact(fact: Fact, rack: Rack): readonly MacAddress[] {
   }
 }
 
-/** When the last fact was seen. */
+/** Time of the latest fact. */
 export const latestOf = ({ book }: Rack): number => book?.latest ?? 0;
 
 function boardOf(fact: Exclude<Fact, { kind: 'silent' }>, at: number, slot: number): Board {

@@ -1,7 +1,10 @@
 import type { Gate } from './gate.ts';
 import { blocked, done, type Step } from './step.ts';
 
-/** A step that is done once a gate passes: for what has to hold before anybody is asked, or before anything else begins. */
+/**
+ * A step that is done once a gate passes. Use it for conditions that must hold before the prompt or before any other
+ * step.
+ */
 export const awaitGate = (gate: Gate, step: Pick<Step, 'id' | 'title' | 'after' | 'timeout'>): Step => ({
   ...step,
   async check(_past, signal) {

@@ -14,7 +14,7 @@ const refused = fault('operator');
 const silent = fault('environment');
 
 describe('checkPlan', () => {
-  it('tells what is open and what would end a step at once, and applies nothing', async () => {
+  it('reports pending steps and immediate failures without applying anything', async () => {
     const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
     const applied: string[] = [];
     const step = (id: string, check: () => Promise<Verdict>, gates: Step['gates'] = []): Step => ({

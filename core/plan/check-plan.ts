@@ -4,13 +4,13 @@ import { askGates } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
 export interface PlanCheck {
-  /** Ids of the steps that are not done, or cannot be asked yet. */
+  /** Ids of the steps that are not done or cannot be checked yet. */
   readonly open: readonly string[];
-  /** What would end a step at once. */
+  /** Faults that would fail a step immediately. */
   readonly faults: readonly { readonly step: Step; readonly fault: Fault }[];
 }
 
-/** A dry run: asks every step, and the gates of those that would be applied, and changes nothing. */
+/** A dry run: checks every step and evaluates the gates of those that would be applied. Changes nothing. */
 export async function checkPlan(plan: Plan, journal: Journal, signal: AbortSignal): Promise<PlanCheck> {
   const open: string[] = [];
   const faults: { step: Step; fault: Fault }[] = [];

@@ -1,23 +1,24 @@
 /**
- * `pending`: it will be known soon, and nothing is written before. `unknown`: nobody can tell, for instance because Talos
- * does not say it in maintenance mode; it is shown, and stops nothing.
+ * - `pending`: the result will be known soon, and nothing is written until then.
+ * - `unknown`: it cannot be determined, for example because Talos does not report it in maintenance mode. It is shown
+ * but does not block.
  */
 export type CheckStatus = 'pass' | 'fail' | 'pending' | 'unknown';
 
-/** What a check before the first write found: data only, as it is shown and kept in a plan. */
+/** The result of a preflight check, as plain data for display and for saved plans. */
 export interface CheckResult {
-  /** Stable: docs/checks.md lists all of them. */
+  /** Stable id. docs/checks.md lists all of them. */
   readonly check: string;
-  /** Name in the rack file; absent for a check of the rack as a whole. */
+  /** Name in the rack file; absent for a check of the whole rack. */
   readonly machine?: string;
   readonly status: CheckStatus;
-  /** One sentence with what was observed. */
+  /** What was observed, in one sentence. */
   readonly says: string;
-  /** What can be done about it; absent when it passed. */
+  /** How to fix it; absent if the check passed. */
   readonly hint?: string;
-  /** Why the operator goes on although it failed. */
+  /** The operator's reason for overriding the failure. */
   readonly override?: string;
 }
 
-/** A failed check stops the writes of its machine, or all of them, unless the operator said why it may be ignored. */
+/** A failed check blocks writes to its machine, or to all machines, unless it is overridden. */
 export const isBlocking = ({ status, override }: CheckResult): boolean => status === 'fail' && override === undefined;

@@ -1,8 +1,8 @@
 import { type Fault, faultFrom } from '../fault.ts';
 
-/** What would have stopped a step, and why the operator goes on all the same. It is kept in the journal. */
+/** An overridden check or gate, with the operator's reason. It is recorded in the journal. */
 export interface Overridden {
-  /** The check, or the gate, that was overridden. */
+  /** Id of the check or gate. */
   readonly check: string;
   /** What was observed. */
   readonly says: string;
@@ -11,27 +11,29 @@ export interface Overridden {
 
 export type GateAnswer =
   | { readonly kind: 'pass'; readonly overridden?: readonly Overridden[] }
-  /** It may pass later, by itself. `isPatient`: for as long as it takes, and the time of the step does not run out. */
+  /** The gate may pass later without intervention. `isPatient`: wait indefinitely, with the step timeout suspended. */
   | { readonly kind: 'wait'; readonly reason: string; readonly isPatient?: true }
-  /** Somebody has to act: the fault says what was observed and what to do next. */
+  /** The operator must act. The fault says what was observed and what to do next. */
   | { readonly kind: 'stop'; readonly fault: Fault };
 
 /**
- * Something that has to hold at the moment of an effect, and not only when the plan was made. Asked right before each `apply` of
- * its step, and only then. It only reads; what it reads is best judged by a pure function.
+ * A precondition that must hold when a step is applied, not only when the plan was built. It is evaluated right before
+ * each `apply` of its step. It only reads, and should evaluate what it reads with a pure function.
  */
 export interface Gate<Found = unknown> {
-  /** Stable: it stands in the plan, in the journal and in what an operator overrides. */
+  /** Stable id, used in the plan, in the journal and by `--override`. */
   readonly id: string;
-  /** What has to hold, in words and without the name of a machine: the plan shows it once for all steps that share it. */
+  /** The required condition, without a machine name: the plan shows it once for all steps that share it. */
   readonly title: string;
-  /** Where to look, or what to do, while it waits. What stops has the remedy of its fault. */
+  /** What to check or do while the gate waits. A gate that stops uses the remedy of its fault instead. */
   readonly hint?: string;
-  /** No operator goes on against it, whatever the reason: data or the cluster itself would be at stake. */
+  /** The gate cannot be overridden, because data or the cluster itself would be at risk. */
   readonly isFinal?: true;
-  /** Earlier steps of the same plan make it hold: what it answers before them says nothing, and is not shown. */
+  /**
+   * Earlier steps of the same plan establish the condition, so a result before they run is meaningless and not shown.
+   */
   readonly holdsLater?: true;
-  /** `found` is what the check of the step has just found. A fault that is thrown counts as an answer, too: see `askGates`. */
+  /** `found` is the result of the step's latest check. A thrown fault also counts as a result; see `askGates`. */
   readonly check: (found: Found, signal: AbortSignal) => Promise<GateAnswer>;
 }
 
@@ -40,8 +42,8 @@ export const wait = (reason: string): GateAnswer => ({ kind: 'wait', reason });
 export const stop = (fault: Fault): GateAnswer => ({ kind: 'stop', fault });
 
 /**
- * Asks gates one after another, up to the first that does not pass. One that could not be read for a reason of the environment
- * is waited for; every other fault stops.
+ * Evaluates gates in order, up to the first that does not pass. An environment fault means wait; any other fault means
+ * stop.
  */
 export async function askGates<Found>(
   gates: readonly Gate<Found>[],

@@ -1,6 +1,6 @@
 /**
- * How long steps take, in the unit of `spanOf`, when each begins as soon as those that it comes after are done: the longest way
- * through them. Steps come in their order.
+ * The length of the critical path, in the unit of `spanOf`: the total duration if each step starts as soon as its
+ * dependencies are done. `steps` must be in dependency order.
  */
 export function longestWay<Item extends { readonly id: string; readonly after: readonly string[] }>(
   steps: readonly Item[],

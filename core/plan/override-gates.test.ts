@@ -14,8 +14,8 @@ const step: Step = {
   gates: [gate('neighbours'), gate('etcd', { isFinal: true })],
 };
 
-describe('an override of a gate', () => {
-  it('lets it pass, with what it had to say and the reason', async () => {
+describe('gate override', () => {
+  it('passes the gate and records its objection and the reason', async () => {
     const [own, other] = overrideGates([step], new Map([['neighbours', 'node-9 is scrap']]))[0]?.gates ?? [];
     expect(await askGates([own!], undefined, signal)).toEqual({
       kind: 'pass',
@@ -24,10 +24,10 @@ describe('an override of a gate', () => {
     expect(await askGates([other!], undefined, signal)).toMatchObject({ kind: 'wait' });
   });
 
-  it('counts for nothing at a gate that nothing overrides, and is refused before anything starts', async () => {
+  it('has no effect on a final gate and is rejected before the run starts', async () => {
     const overrides = new Map([['etcd', 'I know better']]);
-    expect(() => ensureOverridable([step], overrides)).toThrow('--override etcd: nothing overrides it');
-    expect(() => ensureOverridable([step], new Map([['typo', 'x']]))).toThrow('there is no such gate');
+    expect(() => ensureOverridable([step], overrides)).toThrow('--override etcd: this gate cannot be overridden');
+    expect(() => ensureOverridable([step], new Map([['typo', 'x']]))).toThrow('no such gate');
     const [, etcd] = overrideGates([step], overrides)[0]?.gates ?? [];
     expect(await askGates([etcd!], undefined, signal)).toMatchObject({ kind: 'wait' });
   });

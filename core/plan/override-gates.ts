@@ -3,7 +3,7 @@ import { askGates, type Gate } from './gate.ts';
 import type { PlanView } from './plan-view.ts';
 import type { Plan } from './step.ts';
 
-/** By the id of a gate: why the operator goes on against it. */
+/** The operator's reason for each overridden gate, keyed by gate id. */
 export type GateOverrides = ReadonlyMap<string, string>;
 
 const overrideRefused = defineFault<{ gate: string; why: string; allowed: readonly string[] }>(
@@ -14,22 +14,24 @@ const overrideRefused = defineFault<{ gate: string; why: string; allowed: readon
     title: ({ gate, why }) => `--override ${gate}: ${why}`,
     state: () => 'Nothing was started.',
     remedy: ({ allowed }) =>
-      allowed.length === 0 ? 'Leave it out: no gate here can be overridden.' : `Allowed are ${allowed.join(', ')}.`,
+      allowed.length === 0
+        ? 'Remove the flag: no gate in this plan can be overridden.'
+        : `Gates that can be overridden: ${allowed.join(', ')}.`,
   },
 );
 
-/** Fault `core/gate-not-overridden` for a gate that these steps do not have, and for one that nothing overrides. */
+/** Throws `core/gate-not-overridden` for a gate that is not in the plan or cannot be overridden. */
 export function ensureOverridable(plan: Plan, overrides: GateOverrides): void {
   const gates = new Map(plan.flatMap((step) => (step.gates ?? []).map((gate) => [gate.id, gate] as const)));
   const allowed = [...gates.values()].filter(({ isFinal }) => isFinal !== true).map(({ id }) => id);
   for (const gate of overrides.keys()) {
     if (allowed.includes(gate)) continue;
-    const why = gates.has(gate) ? 'nothing overrides it' : 'there is no such gate';
+    const why = gates.has(gate) ? 'this gate cannot be overridden' : 'no such gate in this plan';
     throw overrideRefused({ gate, why, allowed });
   }
 }
 
-/** The same plan, in which what these gates have against it is noted and stops nothing. */
+/** Returns the plan with these gates overridden: their objections are recorded but do not block. */
 export const overrideGates = (plan: Plan, overrides: GateOverrides): Plan =>
   overrides.size === 0
     ? plan
@@ -51,7 +53,7 @@ function withReason(gate: Gate, reason: string | undefined): Gate {
   };
 }
 
-/** The plan as it is shown, with the reasons beside their gates. */
+/** Adds the override reasons to the gates of a plan view. */
 export const viewOverrides = (view: PlanView, overrides: GateOverrides): PlanView =>
   overrides.size === 0
     ? view

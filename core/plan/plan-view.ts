@@ -1,55 +1,60 @@
 import type { CheckResult } from './check-result.ts';
 import type { GateResult } from './survey-gates.ts';
 
-/** A plan as it is shown before anything is written, and as it is approved: data only. */
+/** A plan as plain data, as it is shown and approved before anything is written. */
 export interface PlanView {
   readonly rack: string;
-  /** SHA-256 over what the operator approves; a plan that would do something else has another one. */
+  /** SHA-256 of what the operator approves. A plan with a different effect has a different digest. */
   readonly digest: string;
   readonly machines: readonly PlannedMachine[];
   readonly steps: readonly PlannedStep[];
-  /** What the checks before the first write found; absent where nothing was checked. */
+  /** Preflight check results; absent if none ran. */
   readonly checks?: readonly CheckResult[];
-  /** What its gates answered when it was made; absent where they were not asked. */
+  /** Gate results at planning time; absent if the gates were not evaluated. */
   readonly gates?: readonly GateResult[];
-  /** How long all of it takes, in minutes: an estimate. */
+  /** Estimated total duration. */
   readonly estimatedMinutes?: number;
 }
 
 export interface PlannedMachine {
   readonly name: string;
   readonly role: string;
-  /** Where it answers now, and where it will. */
+  /** Its current address, and its address after the install. */
   readonly from: string;
   readonly address: string;
   readonly uuid?: string;
   readonly macs: readonly string[];
-  /** Of the certificate that it shows in maintenance mode, as on its console; only a machine with it is written. */
+  /**
+   * Fingerprint of its maintenance-mode certificate, as shown on its console. Only a machine that presents it is
+   * written.
+   */
   readonly fingerprint?: string;
-  /** Absent while it does not answer. */
+  /** Absent while the machine is unreachable. */
   readonly known?: MachineProof;
-  /** Absent when Talos is installed already, or a check stands in the way, and no disk is written. */
+  /** The install disk. Absent if Talos is already installed or a check blocks the machine. */
   readonly writes?: PlannedDisk;
-  /** Disks for data that are written: wiped, or made a pool for volumes of. */
+  /** Data disks that are wiped or turned into a storage pool. */
   readonly pool?: readonly PlannedDisk[];
-  /** The checks that stand in the way of writing it. */
+  /** The checks that block writes to this machine. */
   readonly blockedBy?: readonly string[];
-  /** What its config changes, against the one that it runs or against nothing; no secret is in it. */
+  /** The machine config diff against the running config, or against an empty one. Contains no secrets. */
   readonly changes?: readonly PlannedChange[];
 }
 
 /**
- * How we know that a machine is the one that is meant, and not somebody who repeats what it tells everybody. `proven`: by a key
- * that only it has. `compared`: the operator has seen its certificate on its console. `trusted`: the rack file says that nobody
- * else is on the network. `claimed`: not yet.
+ * How a machine's identity was verified, given that an impostor could replay its MAC address and UUID.
+ * - `proven`: by a key that only the machine has.
+ * - `compared`: the operator compared the certificate with its console.
+ * - `trusted`: the rack file declares the network trusted.
+ * - `claimed`: not verified yet.
  */
 export interface MachineProof {
   readonly kind: 'proven' | 'compared' | 'trusted' | 'claimed';
-  /** In words; of `trusted` the operator's own. */
+  /** Explanation; for `trusted`, the operator's own text. */
   readonly because: string;
 }
 
-/** One value of a config: absent `before` is new, absent `after` is gone. */
+/** One changed config value. No `before` means added; no `after` means removed. */
 export interface PlannedChange {
   /** `main`, or kind and name. */
   readonly document: string;
@@ -68,7 +73,7 @@ export interface PlannedDisk {
   readonly wwid?: string;
   readonly model?: string;
   readonly sizeBytes: string;
-  /** What is on the disk now and will be lost; empty for a blank disk. */
+  /** The current contents, which will be lost; empty for a blank disk. */
   readonly signatures: readonly string[];
 }
 
@@ -77,13 +82,12 @@ export interface PlannedStep {
   readonly title: string;
   readonly machine?: string;
   readonly after: readonly string[];
-  /** What is asked once more right before its effect; absent where nothing is. */
+  /** The gates evaluated right before the step is applied; absent if there are none. */
   readonly gates?: readonly {
     readonly id: string;
     readonly title: string;
-    /** Why the operator goes on against it. */
+    /** The operator's reason for overriding the gate. */
     readonly override?: string;
   }[];
-  /** An estimate. */
   readonly estimatedMinutes?: number;
 }

@@ -22,7 +22,7 @@ const refused = defineFault<undefined>('test/refused', {
   remedy: () => '',
 });
 
-/** A site in memory: a step is done when its id is in `world`. */
+/** An in-memory test setup. A step is done when its id is in `world`. */
 async function site() {
   const ports = { files: new MemoryFiles(), clock: new VirtualClock() };
   const journal = await Journal.open('/journal', ports);
@@ -57,7 +57,7 @@ async function site() {
 }
 
 describe('runPlan', () => {
-  it('does what is to do in the order of the plan and leaves alone what is done', async () => {
+  it('applies pending steps in plan order and skips those that are done', async () => {
     const { step, run, world, applied } = await site();
     world.add('a');
     const result = await run([step('a'), step('b', ['a']), step('c', ['b']), step('d', ['a'])]);
@@ -67,7 +67,7 @@ describe('runPlan', () => {
     expect(result.done.toSorted()).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('starts ready steps together', async () => {
+  it('starts ready steps concurrently', async () => {
     const { step, run, world } = await site();
     const together = Promise.withResolvers<undefined>();
     let running = 0;
@@ -100,7 +100,7 @@ describe('runPlan', () => {
     expect(journal.entries.map(({ record }) => record.type)).toEqual(['step.started', 'step.confirmed']);
   });
 
-  it('holds what comes after a failed step, and nothing else', async () => {
+  it('holds only the dependents of a failed step', async () => {
     const { step, run, applied } = await site();
     const result = await run([
       step('bad', [], {
@@ -117,7 +117,7 @@ describe('runPlan', () => {
     expect(applied).toEqual(['other']);
   });
 
-  it('ends a wait at its deadline with the last reason, and says that the run can be resumed', async () => {
+  it('times out with the last status and reports that the run can be resumed', async () => {
     const { step, run, clock, events } = await site();
     const { failed } = await run([
       step('wait', [], {
@@ -126,14 +126,14 @@ describe('runPlan', () => {
       }),
     ]);
     expect(failed[0]?.fault).toMatchObject({ code: 'core/step-timeout', exitCode: 6 });
-    expect(failed[0]?.fault.message).toContain('2m00s; last seen: no address');
+    expect(failed[0]?.fault.message).toContain('2m00s; last status: no address');
     expect(events.filter((event) => event.type === 'step.waiting').map((event) => event.reason)).toEqual([
       'booting',
       'no address',
     ]);
   });
 
-  it('says with each reason when the step is given up, except while its time does not run out', async () => {
+  it('reports the remaining time with each status, except while the timeout is suspended', async () => {
     const { step, run, clock, events } = await site();
     const patient: Gate = {
       ...{ id: 'lunch', title: 'Nobody is at lunch' },
@@ -153,7 +153,7 @@ describe('runPlan', () => {
     ]);
   });
 
-  it('tries again what failed for a reason of the environment', async () => {
+  it('retries after an environment fault', async () => {
     const { step, run, world } = await site();
     let tries = 0;
     const { failed } = await run([
@@ -167,7 +167,7 @@ describe('runPlan', () => {
     expect([tries, failed]).toEqual([3, []]);
   });
 
-  it('waits between two effects of a step that does not take effect at once', async () => {
+  it('waits before reapplying a step whose effect is delayed', async () => {
     const { step, run, world, clock } = await site();
     const at: number[] = [];
     await run([
@@ -181,7 +181,7 @@ describe('runPlan', () => {
     expect(at).toEqual([0, 1000, 2000]);
   });
 
-  it('never repeats a once step within a run, even when its effect is slow to show', async () => {
+  it('never repeats a once step within a run, even if its effect is delayed', async () => {
     const { step, run } = await site();
     let wipes = 0;
     const { failed } = await run([
@@ -207,13 +207,13 @@ describe('runPlan', () => {
       ] as const,
     ],
     [
-      'confirmed, and undone since',
+      'confirmed and later undone',
       [
         { type: 'step.started', step: 'wipe' },
         { type: 'step.confirmed', step: 'wipe' },
       ] as const,
     ],
-  ])('does not repeat a once step that was %s, and asks for the operator', async (_what, records) => {
+  ])('does not repeat a once step that was %s, and asks the operator to decide', async (_what, records) => {
     const { step, run, journal, applied } = await site();
     for (const record of records) await journal.append(record);
     const { failed } = await run([step('wipe', [], { once: true })]);
@@ -222,7 +222,7 @@ describe('runPlan', () => {
     expect(failed[0]?.fault.remedy).toContain('--retry wipe');
   });
 
-  it('starts an unconfirmed once step again on evidence that it had no effect, or when the operator permits it', async () => {
+  it('retries an unconfirmed once step if it provably had no effect or the operator permits it', async () => {
     const evident = await site();
     await evident.journal.append({ type: 'step.started', step: 'wipe', memory: { boot: '1' } });
     await evident.run([
@@ -241,7 +241,7 @@ describe('runPlan', () => {
     expect(permitted.applied).toEqual(['wipe']);
   });
 
-  it('lets only so many steps of a kind be under way at once, and nobody runs out of time while waiting', async () => {
+  it('limits concurrent steps of a kind and suspends the timeout of queued steps', async () => {
     const { step, run, world, clock } = await site();
     let most = 0;
     const underWay = new Set<string>();
@@ -266,7 +266,7 @@ describe('runPlan', () => {
     expect(most).toBe(2);
   });
 
-  it('looks at a step that waits for its turn once, and again when it has it', async () => {
+  it('checks a queued step once, and again when it gets a slot', async () => {
     const { step, run, world } = await site();
     const looks: string[] = [];
     const plan = ['a', 'b', 'c'].map((id) => {
@@ -287,7 +287,7 @@ describe('runPlan', () => {
     expect([before('b', 'a').length, before('c', 'b').length]).toEqual([1, 1]);
   });
 
-  it('counts what an earlier run began, gives the turn of a failed step back, and never waits for what is done', async () => {
+  it('counts steps started by an earlier run, frees the slot of a failed step, and never queues a done step', async () => {
     const { step, run, journal, world, clock, applied } = await site();
     await journal.append({ type: 'step.started', step: 'begun' });
     world.add('finished');
@@ -323,7 +323,7 @@ describe('runPlan', () => {
     expect(beganAt).toBeGreaterThanOrEqual(30_000);
   });
 
-  it('asks the gates right before each effect, with what the check found, and journals the start only when all pass', async () => {
+  it('evaluates gates right before each apply with the check result, and journals the start only if all pass', async () => {
     const { step, run, world, journal, events } = await site();
     const asked: string[] = [];
     const gate = (id: string, answers: GateAnswer[]): Gate<number> => ({
@@ -350,13 +350,13 @@ describe('runPlan', () => {
     expect(asked).toEqual([
       ...['first 1, 0 records'],
       ...['first 2, 0 records', 'second 2, 0 records', 'apply 2, 1 records'],
-      // The third look is the one after the effect.
+      // The third check is the one after the apply.
       ...['first 4, 1 records', 'second 4, 1 records', 'apply 4, 2 records'],
     ]);
     expect(events).toContainEqual(expect.objectContaining({ type: 'step.waiting', reason: 'a budget has no room' }));
   });
 
-  it('ends a step by the fault of a gate, and a later run may start it, once or not', async () => {
+  it('fails a step with the fault of a gate, and lets a later run start it even if it is a once step', async () => {
     const { step, run, applied, journal } = await site();
     const gates = (answer: GateAnswer) => [{ id: 'quorum', title: 'A majority is left', check: async () => answer }];
     const { failed } = await run([step('wipe', [], { once: true, gates: gates(stop(refused(undefined))) })]);
@@ -365,7 +365,7 @@ describe('runPlan', () => {
     expect(applied).toEqual(['wipe']);
   });
 
-  it('waits for a gate that cannot be read now until the deadline of its step, and lets others have their turn', async () => {
+  it('waits for an unreadable gate until the step times out, and frees its slot meanwhile', async () => {
     const { step, run } = await site();
     const turn = { of: 'install', limit: 1 };
     const silent = { id: 'quorum', title: 'A majority is left', check: () => Promise.reject(busy(undefined)) };
@@ -374,7 +374,7 @@ describe('runPlan', () => {
     expect(result.failed[0]?.fault.message).toContain('the machine is busy');
   });
 
-  it('journals what the operator let pass before the start that it was for', async () => {
+  it('journals overrides before the start that they apply to', async () => {
     const { step, run, journal } = await site();
     const overridden = [{ check: 'memory', says: '2 GiB', reason: 'a test rack' }];
     const gate = { id: 'checks', title: 'It is fit', check: async () => ({ kind: 'pass', overridden }) as const };
@@ -386,14 +386,14 @@ describe('runPlan', () => {
     ]);
   });
 
-  it('starts nothing when the operator leaves while a gate is asked', async () => {
+  it('starts nothing if the run is interrupted while a gate is evaluated', async () => {
     const { step, run, pause, applied, journal } = await site();
     const leave = async () => (pause.abort(), pass);
     const result = await run([step('a', [], { gates: [{ id: 'slow', title: 'A slow gate', check: leave }] })]);
     expect([result.interrupted, applied, journal.entries]).toEqual([true, [], []]);
   });
 
-  it('on a pause starts nothing new and waits for the step in flight', async () => {
+  it('starts nothing new on pause and waits for the step in flight', async () => {
     const { step, run, pause, world, clock, applied, journal } = await site();
     const result = await run([
       step('slow', [], {
@@ -412,7 +412,7 @@ describe('runPlan', () => {
     expect(journal.pastOf('slow')).toEqual({ uncertain: false, confirmed: true });
   });
 
-  it('on a pause does not repeat a step that could be done again', async () => {
+  it('does not reapply a repeatable step on pause', async () => {
     const { step, run, pause, applied, clock } = await site();
     const result = await run([
       step('again', [], {
@@ -427,7 +427,7 @@ describe('runPlan', () => {
     expect([result.done, applied]).toEqual([['again'], ['again']]);
   });
 
-  it('on a pause does not try again what failed', async () => {
+  it('does not retry a failed apply on pause', async () => {
     const { step, run, pause } = await site();
     let tries = 0;
     const result = await run([
@@ -442,7 +442,7 @@ describe('runPlan', () => {
     expect([result.interrupted, result.failed, tries]).toEqual([true, [], 1]);
   });
 
-  it('on a stop leaves at once and lets the journal say that the effect is uncertain', async () => {
+  it('returns immediately on stop and leaves the step uncertain in the journal', async () => {
     const { step, run, stop, journal, clock } = await site();
     const result = await run([
       step('slow', [], {
@@ -458,7 +458,7 @@ describe('runPlan', () => {
     expect(journal.pastOf('slow').uncertain).toBe(true);
   });
 
-  it('stops everything when the journal cannot be written', async () => {
+  it('stops everything if the journal cannot be written', async () => {
     const { step, run, files, applied } = await site();
     files.appendDurably = async () => {
       throw new Error('no space left on device');
@@ -467,7 +467,7 @@ describe('runPlan', () => {
     expect(applied).toEqual([]);
   });
 
-  it('refuses a plan in which a step comes after an unknown one', async () => {
+  it('rejects a plan in which a step depends on an unknown step', async () => {
     const { step, run } = await site();
     await expect(run([step('a', ['nowhere'])])).rejects.toMatchObject({ code: 'core/plan-impossible' });
   });

@@ -11,15 +11,15 @@ export interface PlanRun extends Omit<StepRun, 'turns'> {
 export interface PlanResult {
   readonly done: readonly string[];
   readonly failed: readonly { readonly step: Step; readonly fault: Fault }[];
-  /** Not started, because something that they come after failed. */
+  /** Not started, because a dependency failed. */
   readonly held: readonly string[];
   readonly interrupted: boolean;
 }
 
 /**
- * Runs a plan: ready steps together, each `check` → gates → `started` on disk → `apply` → `check` until done or out of time.
- * A failed step holds only what comes after it. Resuming is calling this again with the plan built anew. Rejects only
- * when the journal cannot be written, or the plan is not in order; then nothing is in flight any more.
+ * Runs a plan, with ready steps in parallel. Each goes through `check` → gates → journal `started` → `apply` → `check`,
+ * until it is done or times out. A failed step holds only its dependents. To resume, build the plan again and call this
+ * again. Rejects only if the journal cannot be written or the plan is out of order, and only once no step is in flight.
  */
 export async function runPlan(run: PlanRun): Promise<PlanResult> {
   const lost = new AbortController();

@@ -13,14 +13,14 @@ export interface StepRun {
   readonly clock: Clock;
   readonly emit: Emit;
   readonly pollEvery: Millis;
-  /** First request to leave: nothing new is started, steps whose effect is on its way are waited for. */
+  /** First interrupt: start nothing new, and wait for steps that have been applied. */
   readonly pause: AbortSignal;
-  /** Second request: effects in flight are told to stop, and nothing is waited for any more. */
+  /** Second interrupt: abort effects in flight and stop waiting. */
   readonly stop: AbortSignal;
   readonly turns: Turns;
 }
 
-/** True when done, false when told to leave; throws the fault that ended it. */
+/** Runs one step. Returns true if it is done and false if it was interrupted; throws the fault that failed it. */
 export async function runStep(step: Step, run: StepRun): Promise<boolean> {
   const { clock, journal, emit, turns } = run;
   let begun = clock.monotonic();
@@ -29,7 +29,7 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
   let isFresh = false;
   let isQueued = false;
   let reason = '';
-  /** `isPatient`: its time does not run out meanwhile. */
+  /** `isPatient`: the timeout is suspended during this wait. */
   const wait = (why: string, isPatient = false) => {
     const left = isPatient ? {} : { leftMillis: step.timeout - (clock.monotonic() - begun) };
     if (why !== reason) emit({ type: 'step.waiting', ...namesOf(step), reason: why, ...left });
@@ -42,7 +42,7 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
   run.stop.addEventListener('abort', onStop, { once: true });
   try {
     for (;;) {
-      // Who waits for its turn is not looked at before it has one: there may be hundreds, and nothing is done with what is seen.
+      // Do not check a queued step until it has a slot: there may be hundreds, and the results would be unused.
       if (isQueued && !life.signal.aborted) {
         begun = clock.monotonic();
         if (!turns.take(step, false)) {
@@ -58,10 +58,10 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
         return true;
       }
       if (life.signal.aborted) return false;
-      // After an effect comes a fresh look, then a poll; a `once` step has its one effect in the whole run.
+      // After an apply, check immediately and then poll. A `once` step is applied at most once per run.
       const isIdle = !isFresh && !isPaused() && !(step.once && isUnderWay);
       isFresh = false;
-      // What an earlier run began goes on beside the others, and counts.
+      // A step started by an earlier run is still in progress and counts towards the limit.
       const isGoingOn = past.uncertain && verdict.kind === 'blocked';
       if ((verdict.kind === 'todo' || isGoingOn) && !isPaused() && !turns.take(step, isGoingOn)) {
         wait(turns.reason(step), true);
@@ -75,7 +75,7 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
           throw onceUncertain({ title: step.title, step: step.id, reason: verdict.reason });
         }
         const gate = await askGates(step.gates ?? [], verdict.found, life.signal);
-        // Who has left meanwhile wants nothing to begin.
+        // Start nothing if the run was interrupted while the gates were evaluated.
         if (isPaused()) continue;
         if (gate.kind === 'stop') throw gate.fault;
         if (gate.kind === 'wait') {
@@ -112,8 +112,7 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
 type Todo = Extract<Verdict, { kind: 'todo' }>;
 
 /**
- * The effect, after the journal has on the disk that it begins, and what the operator let pass for it. Gives why it failed, if
- * trying again may help.
+ * Journals the overrides and the start of the step, then applies it. Returns the error message of a retryable failure.
  */
 async function start(
   step: Step,
@@ -128,23 +127,23 @@ async function start(
   return attempt(() => step.apply?.(found, stop));
 }
 
-/** A `once` step starts when it never was, or when `check` has evidence that its unconfirmed start had no effect. */
+/** A `once` step may start only if it never started, or if `check` proves that its unconfirmed start had no effect. */
 function mayApply(step: Step, past: StepPast, verdict: Todo): boolean {
   if (!step.once) return true;
   if (past.confirmed) return false;
   return !past.uncertain || verdict.untouched === true;
 }
 
-/** A check that fails for a reason of the environment is a reason to wait; any other fault ends the step. */
+/** Checks a step. An environment fault counts as blocked; any other fault fails the step. */
 async function ask(step: Step, past: StepPast, signal: AbortSignal): Promise<Verdict> {
   let verdict: Verdict | undefined;
   const failure = await attempt(async () => {
     verdict = await step.check(past, signal);
   });
-  return verdict ?? { kind: 'blocked', reason: failure ?? 'no answer' };
+  return verdict ?? { kind: 'blocked', reason: failure ?? 'no response' };
 }
 
-/** The sentence of an environment fault, `undefined` when all went well; other faults are thrown on. */
+/** Returns the message of an environment fault, or `undefined` on success. Other faults are rethrown. */
 async function attempt(effect: () => Promise<void> | undefined): Promise<string | undefined> {
   try {
     await effect();

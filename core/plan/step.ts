@@ -1,36 +1,35 @@
 import type { Millis } from '../values/millis.ts';
 import type { Gate } from './gate.ts';
 
-/** What a step wants remembered of the moment before its effect; plain JSON, never a secret. */
+/** State that a step journals right before it is applied. Plain JSON, never a secret. */
 export type Memory = Readonly<Record<string, string>>;
 
-/** What the journal knows of a step from this run and from earlier ones. */
+/** The history of a step in the journal, across all runs. */
 export interface StepPast {
-  /** It was started, and nothing since tells how that ended. */
+  /** The step was started and its outcome is unknown. */
   readonly uncertain: boolean;
-  /** A read has confirmed it at some time. */
+  /** A check has confirmed it as done at some point. */
   readonly confirmed: boolean;
-  /** As given by the `todo` that led to its last start. */
+  /** From the `todo` that led to its last start. */
   readonly memory?: Memory;
 }
 
 interface Remark {
   readonly memory?: Memory;
-  /** There is evidence that an earlier start had no effect, so that even a `once` step may start. */
+  /** An earlier start provably had no effect, so even a `once` step may start again. */
   readonly untouched?: boolean;
 }
 
-/** The answer of `check`, which only reads. `found` is handed to the gates and to `apply`. */
+/** The result of `check`, which only reads. `found` is passed to the gates and to `apply`. */
 export type Verdict<Found = unknown> =
   | { readonly kind: 'done' }
   | ({ readonly kind: 'todo'; readonly reason: string; readonly found: Found } & Remark)
-  /** `endsIn`: when that is over, where the step knows: it is not asked later than that. */
+  /** `endsIn`: time until the step unblocks, if known. The next check happens no later than that. */
   | { readonly kind: 'blocked'; readonly reason: string; readonly endsIn?: Millis };
 
 /**
- * One thing that is to be true. `check` asks whether it is; `apply` makes it so; verifying is asking `check` again,
- * so the two cannot disagree. A step without `apply` is a wait. `Found` is what the check finds out for the effect: see
- * `defineStep`.
+ * One desired condition. `check` tests it and `apply` establishes it. Verification is another `check`, so the two
+ * cannot disagree. A step without `apply` only waits. `Found` is what the check passes to `apply`; see `defineStep`.
  */
 export interface Step<Found = unknown> {
   /** Readable and stable, such as `install/node-2`. */
@@ -39,27 +38,24 @@ export interface Step<Found = unknown> {
   /** Name of the machine that it acts on. */
   readonly machine?: string;
   readonly after: readonly string[];
-  /** It leaves its machine as useful as it was, so that a run may pause right behind it: an image is fetched. */
+  /** The step does not disrupt its machine (an image pull, for example), so a run may pause right after it. */
   readonly isHarmless?: true;
-  /** From the moment at which it may start. */
+  /** Measured from when the step becomes ready. */
   readonly timeout: Millis;
-  /** Never applied again by itself when a start of it is unconfirmed: a wipe, a bootstrap. */
+  /** Never retried automatically after an unconfirmed start. For wipes and bootstraps. */
   readonly once?: true;
-  /** Of all steps with this name only so many are under way at once; the others wait without running out of time. */
+  /** Concurrency limit for all steps with the same `of`. Queued steps do not time out. */
   readonly turn?: { readonly of: string; readonly limit: number };
   readonly check: (past: StepPast, signal: AbortSignal) => Promise<Verdict<Found>>;
-  /** What has to hold at the moment of `apply`, beside what the check says; asked in this order right before it, each time. */
+  /** Further preconditions, evaluated in order right before each `apply`. */
   readonly gates?: readonly Gate<Found>[];
-  /** `signal` aborts only when the operator insists on leaving now. */
+  /** `signal` aborts only on the second interrupt. */
   readonly apply?: (found: Found, signal: AbortSignal) => Promise<void>;
 }
 
 export type Plan = readonly Step[];
 
-/**
- * A step whose gates and effect are handed what its check found. A plan holds steps of different findings, so the type of this
- * one's is forgotten here, after it was seen to be the same in all three.
- */
+/** Checks that `check`, the gates and `apply` agree on `Found`, then erases that type so that a plan can mix steps. */
 export const defineStep = <Found>(step: Step<Found>): Step => step as Step;
 
 export const done: Verdict<never> = { kind: 'done' };

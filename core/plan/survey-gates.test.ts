@@ -5,7 +5,7 @@ import { overrideGates } from './override-gates.ts';
 import { done, type Plan, todo } from './step.ts';
 import { gather, surveyGates } from './survey-gates.ts';
 
-it('says what all machines have in common once, the worst first', () => {
+it('groups identical results across machines, worst first', () => {
   const neighbours = { id: 'neighbours', title: 'All other nodes are Ready' };
   const away = wait('Node node-9: NodeStatusUnknown');
   const results = gather([
@@ -18,7 +18,7 @@ it('says what all machines have in common once, the worst first', () => {
   ]);
 });
 
-it('asks all gates of the steps that are to do, and none of a step that is done or begun', async () => {
+it('evaluates all gates of pending steps and none of done or started steps', async () => {
   const gates = [wait('b is away'), pass].map((answer) => ({ id: answer.kind, title: '', check: async () => answer }));
   const plan = ['open', 'done', 'begun'].map((id) => ({
     id,
@@ -41,17 +41,17 @@ const step = { id: 'a', title: '', after: [], timeout: minutes(1), gates: [away]
 const survey = (plan: Plan) =>
   surveyGates(plan, { pastOf: () => ({ uncertain: false, confirmed: false }) }, new AbortController().signal);
 
-it('does not take a machine that cannot be read for one whose gates pass', async () => {
+it('does not report an unreadable machine as passing its gates', async () => {
   const [result] = await survey([{ ...step, check: () => Promise.reject(new Error('no route')) }]);
   expect(result).toMatchObject({ gate: 'answers', status: 'wait', machines: ['a'] });
   expect(result?.says).toContain('no route');
 });
 
-it('says what a gate that is overridden has against the step', async () => {
+it('reports the objection of an overridden gate', async () => {
   const plan = overrideGates([step], new Map([['neighbours', 'b is sold']]));
   expect(await survey(plan)).toMatchObject([{ status: 'pass', says: 'b is away' }]);
 });
 
-it('leaves out a gate that earlier steps make hold', async () => {
+it('omits a gate that earlier steps will satisfy', async () => {
   expect(await survey([{ ...step, gates: [{ ...away, holdsLater: true }] }])).toEqual([]);
 });

@@ -3,17 +3,17 @@ import type { Journal } from '../journal/journal.ts';
 import { askGates, type Gate, type GateAnswer, wait } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
-/** One gate as it answers now, for all machines of which it says the same: a stable shape, which `-o json` prints. */
+/** The current result of one gate, for all machines with the same result. A stable format, printed by `-o json`. */
 export interface GateResult {
   readonly gate: string;
   readonly title: string;
   readonly status: 'stop' | 'wait' | 'pass';
   readonly machines: readonly string[];
-  /** What was observed; of one that passes only when it is overridden. */
+  /** What was observed. For a passing gate, present only if it is overridden. */
   readonly says?: string;
   /** What to do about it. */
   readonly hint?: string;
-  /** `--override` does not go on against it. */
+  /** The gate cannot be overridden with `--override`. */
   readonly isFinal: boolean;
 }
 
@@ -23,12 +23,12 @@ export interface Answered {
   readonly answer: GateAnswer;
 }
 
-/** Stands in for the gates of a machine that could not be read, so that its silence is not taken for their consent. */
+/** A placeholder result for a machine that could not be read, so that its gates do not appear to pass. */
 export const notAsked = (machine: string, thrown: unknown): Answered => ({
   gate: {
     id: 'answers',
-    title: 'The machine says what it runs',
-    hint: 'rackwright status tells who is silent, and what goes on from there.',
+    title: 'Machine is reachable and reports its state',
+    hint: 'rackwright status shows which machines are unreachable and what to do next.',
     isFinal: true,
   },
   machine,
@@ -36,8 +36,8 @@ export const notAsked = (machine: string, thrown: unknown): Answered => ({
 });
 
 /**
- * What the gates of a plan answer now, all of them and not only up to the first that objects. It changes nothing, and stops nothing: what
- * counts is their answer right before the effect. Steps that are done, begun or wait for something have no answers.
+ * Previews all gates of a plan, without stopping at the first objection. It changes and blocks nothing: only the
+ * evaluation right before `apply` counts. Steps that are done, started or blocked have no results.
  */
 export async function surveyGates(
   plan: Plan,
@@ -66,7 +66,7 @@ const saidBy = (answer: GateAnswer) => {
   return says === undefined ? {} : { says };
 };
 
-/** One line for all machines of which a gate says the same, the worst first. */
+/** Groups machines with the same gate result, worst first. */
 export const gather = (all: readonly Answered[]): readonly GateResult[] =>
   [...Map.groupBy(all, ({ gate, answer }) => JSON.stringify([gate.id, answer.kind, saidBy(answer).says])).values()]
     .flatMap((alike) =>

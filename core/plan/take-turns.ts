@@ -1,11 +1,14 @@
 import type { Step } from './step.ts';
 
-/** Who of the steps that share a limit is under way. */
+/** Tracks which steps hold a slot of a shared concurrency limit. */
 export interface Turns {
-  /** True when the step may go on; it has its turn until it gives it back. `isUnderWay`: it began earlier and goes on. */
+  /**
+   * Acquires a slot until `giveBack`; false if none is free. `isUnderWay`: the step started earlier and always gets
+   * one.
+   */
   take(step: Step, isUnderWay: boolean): boolean;
   giveBack(step: Step): void;
-  /** Why the step does not have its turn, in words. */
+  /** The status message for a queued step. */
   reason(step: Step): string;
 }
 
@@ -27,6 +30,6 @@ export function takeTurns(): Turns {
     giveBack({ id, turn }) {
       if (turn !== undefined) sharing(turn.of).delete(id);
     },
-    reason: ({ turn }) => `waits for its turn: ${turn?.limit ?? 0} at a time`,
+    reason: ({ turn }) => `queued: ${turn?.limit ?? 0} at a time`,
   };
 }

@@ -29,8 +29,8 @@ const checks = [
 ];
 
 /**
- * The rack file with what its keys say together (versions that fit, addresses in their subnet, nothing used twice), and
- * with what each class says put into its machines.
+ * The full rack file schema. It adds cross-field validation (compatible versions, addresses in their subnet, no
+ * duplicates) and merges each class into its machines.
  */
 export const rackSpecSchema = rackShape
   .superRefine((spec, context) => {

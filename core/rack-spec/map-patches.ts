@@ -4,13 +4,13 @@ import type { RackSpec } from './rack-spec.ts';
 type Path = readonly (string | number)[];
 type List = readonly ConfigPatchSpec[];
 
-/** What machines and classes have of their own. */
+/** The patch lists of a machine or class. */
 interface Holder {
   readonly patches?: List | undefined;
   readonly maintenanceConfig?: List | undefined;
 }
 
-/** The rack file with each piece of a Talos config replaced, patch or maintenance config; `path` is where it stands in the file. */
+/** Maps every patch and maintenance config in the rack file. `path` is its location in the file. */
 export function mapPatches(
   spec: RackSpec,
   change: (patch: ConfigPatchSpec, path: readonly (string | number)[]) => ConfigPatchSpec,

@@ -8,13 +8,13 @@ export interface PoolSpec {
   readonly mirror: boolean;
 }
 
-/** A class or a machine, as it is written or after its class. */
+/** A class or machine, before or after class resolution. */
 export interface PoolOwner {
   readonly storage?: Readonly<MachineStorage> | undefined;
   readonly pools?: readonly PoolSpec[] | undefined;
 }
 
-/** What bare selectors under `storage` become together. */
+/** The pool formed by the bare selectors under `storage`. */
 export const barePool = (disks: readonly DiskWish[]): PoolSpec => ({
   name: usualPool,
   kind: 'lvm-thin',
@@ -22,7 +22,7 @@ export const barePool = (disks: readonly DiskWish[]): PoolSpec => ({
   mirror: false,
 });
 
-/** What the disks for data of a machine or a class become. */
+/** The storage pools of a machine or class. */
 export function poolsOf({ storage = [], pools }: PoolOwner): readonly PoolSpec[] {
   if (pools !== undefined) return pools;
   const bare = storage.flatMap((one) => ('disks' in one ? [] : [one]));
@@ -30,13 +30,13 @@ export function poolsOf({ storage = [], pools }: PoolOwner): readonly PoolSpec[]
   return bare.length === 0 ? written : [barePool(bare), ...written];
 }
 
-/** It says what its disks become, and not only which they are. */
+/** Whether it declares pools explicitly, rather than only bare selectors. */
 export const namesPools = ({ storage = [], pools }: PoolOwner): boolean =>
   pools !== undefined || storage.some((one) => 'disks' in one);
 
-/** A name for what each pool has one of: `replicated` for the usual pool, `replicated-fast` for the pool `fast`. */
+/** Names a per-pool resource: `replicated` for the default pool, `replicated-fast` for the pool `fast`. */
 export const forPool = (name: string, pool: string, joint = '-'): string =>
   pool === usualPool ? name : `${name}${joint}${pool}`;
 
-/** The volume group or ZFS pool below a pool. Its prefix keeps it apart from what others have made on the machine. */
+/** The volume group or ZFS pool that backs a pool. The prefix avoids collisions with others on the machine. */
 export const groupOf = (driver: 'linstor' | 'local', pool: string): string => `${driver}_${pool}`;

@@ -16,130 +16,131 @@ import type { PoolSpec } from './pools-of.ts';
 
 export { minorOf, supportedTalosMinors } from './supported-versions.ts';
 
-/** The operator's rack file, key by key. What one key alone cannot tell is in check-rack-spec.ts. */
+/** The per-key schema of the rack file. Cross-field validation is in check-rack-spec.ts. */
 export const rackShape = z.strictObject({
   apiVersion: z.literal('rackwright.dev/v1alpha1'),
   kind: z.literal('Rack'),
-  name: dnsLabel.describe('Name of the cluster; typed by you before data is lost.'),
-  talos: talosSettings.describe('What is installed on disk.'),
+  name: dnsLabel.describe('Cluster name. You type it to confirm operations that destroy data.'),
+  talos: talosSettings.describe('Talos version and image to install.'),
   kubernetes: z
     .strictObject({
       version: z
         .string()
         .regex(/^v\d+\.\d+\.\d+$/, { error: 'must be a release such as v1.34.1' })
-        .describe('Kubernetes release, of the minors that the Talos release accepts.'),
+        .describe('Kubernetes version. It must be supported by the Talos version.'),
     })
-    .describe('What runs on Talos.'),
+    .describe('Kubernetes settings.'),
   network: z
     .strictObject({
-      interface: z.string().min(1).describe('The one network interface of this computer on which boots are answered.'),
-      subnet: subnet.describe('The network of the machines; every address of theirs is in it.'),
-      gateway: ipv4.optional().describe('Router; left out for a network without a way out.'),
+      interface: z.string().min(1).describe('Network interface on this host to serve network boots on.'),
+      subnet: subnet.describe('Subnet that contains all machine addresses.'),
+      gateway: ipv4.optional().describe('Default gateway. Omit for an isolated network.'),
       nameservers: z.array(ipv4).default([]).describe('DNS servers.'),
       timeServers: z.array(z.string().min(1)).default([]).describe('NTP servers.'),
-      vip: ipv4.describe('Address of the Kubernetes API, shared by the control plane.'),
+      vip: ipv4.describe('Control plane VIP: the address of the Kubernetes API.'),
       trustedBecause: z
         .string()
         .trim()
-        .min(1, { error: 'must say why nobody else can answer on this network' })
+        .min(1, { error: 'must say why no untrusted host can be on this network' })
         .optional()
         .describe(
-          'Says that nobody else can answer on this network, and why. Then --yes gives control planes their keys although nobody compared certificates.',
+          'Declares that no untrusted host can be on this network, and why. --yes then sends cluster secrets to control planes without a certificate comparison.',
         ),
     })
-    .describe('What all machines share.'),
-  boot: bootSettings.describe('What machines boot before they are installed.'),
+    .describe('Network settings shared by all machines.'),
+  boot: bootSettings.describe('Network boot and DHCP settings.'),
   cluster: z
     .strictObject({
-      /** `none`: Flux installs the pod network, and nodes are NotReady until it has. */
-      cni: z.enum(['none', 'flannel']).default('none').describe('Pod network: none leaves it to Flux.'),
-      podSubnet: subnet.default('10.244.0.0/16').describe('Addresses of pods.'),
-      serviceSubnet: subnet.default('10.96.0.0/16').describe('Addresses of services.'),
-      dnsDomain: z.string().min(1).default('cluster.local').describe('DNS domain of services.'),
+      /** With `none`, Flux installs the CNI and nodes are NotReady until then. */
+      cni: z.enum(['none', 'flannel']).default('none').describe('CNI. With none, Flux installs it.'),
+      podSubnet: subnet.default('10.244.0.0/16').describe('Pod CIDR.'),
+      serviceSubnet: subnet.default('10.96.0.0/16').describe('Service CIDR.'),
+      dnsDomain: z.string().min(1).default('cluster.local').describe('Cluster DNS domain.'),
       scheduleOnControlPlanes: z.boolean().default(true).describe('Whether control planes run workloads.'),
       kubeletSubnets: z
         .array(subnet)
         .min(1)
         .optional()
-        .describe('Where kubelets take the address of their node from; network.subnet when left out.'),
+        .describe('Subnets that kubelets pick the node IP from. Defaults to network.subnet.'),
       etcdSubnets: z
         .array(subnet)
         .min(1)
         .optional()
-        .describe('Where etcd members talk to each other; network.subnet when left out.'),
+        .describe('Subnets for etcd peer traffic. Defaults to network.subnet.'),
     })
     .prefault({})
     .describe('Kubernetes networks and scheduling.'),
-  registries: registries.optional().describe('Mirrors of image registries.'),
-  patches: layeredPatches.optional().describe('Patches of the Talos config by what they are for.'),
-  classes: z.record(dnsLabel, machineClass).optional().describe('What several machines have in common, by name.'),
-  machines: z.array(machineEntry).default([]).describe('The machines that are named one by one.'),
+  registries: registries.optional().describe('Image registry mirrors.'),
+  patches: layeredPatches.optional().describe('Machine config patches, for all machines or by role.'),
+  classes: z.record(dnsLabel, machineClass).optional().describe('Named sets of settings shared by several machines.'),
+  machines: z.array(machineEntry).default([]).describe('Individually listed machines.'),
   flux: z
     .strictObject({
       manifest: z
         .string()
         .min(1)
         .describe(
-          'Flux’s release manifest (install.yaml), or that of Cozystack for its profile, relative to the rack file.',
+          'Flux release manifest (install.yaml), or the Cozystack manifest for the cozystack profile, relative to the rack file.',
         ),
       source: fluxSource
         .optional()
-        .describe('What Flux installs the remaining layers from; when left out, `up` installs the platform once.'),
+        .describe(
+          'Source that Flux reconciles the remaining layers from. If omitted, `up` installs the platform once.',
+        ),
     })
-    .describe('Who takes over once the cluster is healthy.'),
-  hooks: z.array(hook).optional().describe('Who else is asked before or after machines are changed.'),
-  alerts: alertSettings.optional().describe('Alerts that are silent while machines are changed.'),
-  agent: agentSettings.optional().describe('Whom rackwright agent tells.'),
-  backups: backupSettings.optional().describe('Backups of etcd: how often, where, and how long they stay.'),
+    .describe('Flux settings. Flux takes over once the cluster is healthy.'),
+  hooks: z.array(hook).optional().describe('Programs or URLs to call before or after machines are changed.'),
+  alerts: alertSettings.optional().describe('Alerts to silence while machines are changed.'),
+  agent: agentSettings.optional().describe('Notifications sent by rackwright agent.'),
+  backups: backupSettings.optional().describe('etcd backup schedule, destination and retention.'),
   platform: platformSettings
     .optional()
-    .describe('The layers above Kubernetes; what the repository has anyway when left out.'),
+    .describe('Layers above Kubernetes. If omitted, Flux installs only what the source contains.'),
   storage: storageSettings
     .optional()
-    .describe('Who makes volumes of the pools of the machines, and how they are copied.'),
+    .describe('Storage driver and replication settings for the pools of the machines.'),
   nodeAgent: imageReference
     .optional()
-    .describe('Image of the node agent in a registry of yours: the commands of `storage` run it on machines.'),
+    .describe('Node agent image in your own registry. The `storage` commands run it on the machines.'),
 });
 
-/** The rack file as it is written. */
+/** The rack file as written, before class resolution. */
 export type RackFileSpec = z.output<typeof rackShape>;
 
-/** One machine with what its class says for it; the first five keys are enough for a simple rack. */
+/** A machine with its class merged in. The first five keys are enough for a simple rack. */
 export interface MachineSpec {
   readonly name: string;
   readonly role: Role;
-  /** How the machine is recognised: at least one of the two. */
+  /** At least one of `uuid` and `mac` is required to identify the machine. */
   readonly uuid?: string | undefined;
   readonly mac?: MachineEntry['mac'];
   readonly fingerprint?: string | undefined;
-  /** The address that it has once it is installed. */
+  /** Its address after the install. */
   readonly address: string;
-  /** The one disk that Talos is installed on; never one of its storage disks. */
+  /** The install disk; never one of its storage disks. */
   readonly disk: DiskSelector;
   readonly class?: string | undefined;
-  /** It was chosen by the selector of its class, and is no entry of the rack file. */
+  /** The machine was selected by its class and is not listed in the rack file. */
   readonly isChosen?: true;
   /** The disks of all its pools. */
   readonly storage?: readonly DiskWish[] | undefined;
-  /** Where the rack file names them; ask `poolsOf`. */
+  /** Set only if the rack file declares pools explicitly; use `poolsOf`. */
   readonly pools?: readonly PoolSpec[] | undefined;
   readonly network?: MachineNetwork | undefined;
   readonly failureDomain?: FailureDomain | undefined;
-  /** Height unit of its rack, counted from the floor. */
+  /** Rack unit, counted from the floor. */
   readonly unit?: number | undefined;
   readonly boot?: MachineBoot | undefined;
-  /** Its own ones, as with patches. */
+  /** The machine's own documents only, as with `patches`. */
   readonly maintenanceConfig?: readonly ConfigPatchSpec[] | undefined;
-  /** The management controller of its board. */
   readonly bmc?: MachineEntry['bmc'];
-  /** What switches it instead of that. */
+  /** Power control without a BMC. */
   readonly power?: MachineEntry['power'];
-  /** Its own ones; those of its class are with the class. */
+  /** The machine's own patches only. Class patches stay on the class. */
   readonly patches?: readonly ConfigPatchSpec[] | undefined;
 }
 
-/** The rack file, with every machine as it is after its class. */
+/** The rack file with classes merged into the machines. */
 export interface RackSpec extends Omit<RackFileSpec, 'machines'> {
   readonly machines: readonly MachineSpec[];
 }

@@ -3,19 +3,19 @@ import type { ClassSpec, MachineEntry, Role } from './keys/machine-entry.ts';
 import { namesPools, poolsOf } from './pools-of.ts';
 import type { MachineSpec, RackFileSpec, RackSpec } from './rack-spec.ts';
 
-/** The rack file with what each class says put into its machines. For one that passed its checks. */
+/** Merges each class into its machines. The rack file must already be validated. */
 export const resolveClasses = (file: RackFileSpec): RackSpec => ({
   ...file,
   machines: file.machines.map((entry) => resolveMachineClass(entry, classOf(file, entry))),
 });
 
-/** The class that an entry names; `undefined` when it names none, or one that is not there. */
+/** The class of an entry; `undefined` if it has none or the class is not defined. */
 export const classOf = (
   { classes = {} }: Pick<RackFileSpec, 'classes'>,
   { class: name }: Pick<MachineEntry, 'class'>,
 ): ClassSpec | undefined => (name === undefined || !Object.hasOwn(classes, name) ? undefined : classes[name]);
 
-/** An entry with what its class says where it says nothing itself. `network`, `failureDomain` and `boot` are joined key by key. */
+/** Fills the unset keys of an entry from its class. `network`, `failureDomain` and `boot` are merged key by key. */
 export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefined): MachineSpec {
   const { role, disk, storage, network, failureDomain, boot, ...own } = entry;
   const written = { storage: storage ?? of?.storage };
@@ -30,9 +30,9 @@ export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefin
   };
 }
 
-/** The checks have seen that role and disk are there. */
+/** Validation guarantees that role and disk are set. */
 function settled(role: Role | undefined, disk: DiskWish | undefined, storage: readonly DiskWish[] | undefined) {
-  if (role === undefined || disk === undefined) throw new Error('a machine without role or disk passed the checks');
+  if (role === undefined || disk === undefined) throw new Error('a machine without role or disk passed validation');
   return {
     role,
     disk: storage === undefined || storage.length === 0 ? disk : { ...disk, except: storage },

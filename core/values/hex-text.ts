@@ -1,7 +1,7 @@
 /**
- * The octets at these places in hexadecimal digits, in lower case, with the one character between them that stands between them in
- * the layout. In one piece, for it is needed for each packet of a rack that powers on: what is joined of parts has to be copied
- * before it is looked up.
+ * Formats bytes as lower-case hex. In `layout`, a number is a byte index and a string is a one-character separator.
+ * This runs for every packet while a rack powers on, so it builds one flat string: a concatenated one would be copied
+ * before each lookup.
  */
 export function hexText(bytes: Uint8Array, layout: readonly (number | string)[]): string {
   const codes: number[] = [];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isHostOf, parseIpv4, parseIpv4Subnet, renderIpv4, subnetContains, subnetsOverlap } from './ipv4.ts';
 
 describe('parseIpv4', () => {
-  it('reads a dotted quad as an unsigned number', () => {
+  it('parses a dotted quad as an unsigned number', () => {
     expect(parseIpv4('255.255.255.255')).toBe(4294967295);
     expect(parseIpv4('10.0.0.1')).toBe(167772161);
   });
@@ -16,12 +16,9 @@ describe('parseIpv4', () => {
 });
 
 describe('renderIpv4', () => {
-  it.each(['0.0.0.0', '10.0.0.1', '127.255.0.128', '192.168.1.254', '255.255.255.255'])(
-    'gives back %s, from which its number was read',
-    (text) => {
-      expect(renderIpv4(parseIpv4(text)!)).toBe(text);
-    },
-  );
+  it.each(['0.0.0.0', '10.0.0.1', '127.255.0.128', '192.168.1.254', '255.255.255.255'])('round-trips %s', (text) => {
+    expect(renderIpv4(parseIpv4(text)!)).toBe(text);
+  });
 });
 
 describe('subnetContains', () => {
@@ -37,7 +34,7 @@ describe('subnetContains', () => {
     expect(subnetContains(parseIpv4Subnet(subnet)!, parseIpv4(address)!)).toBe(expected);
   });
 
-  it.each(['10.0.0.0', '10.0.0.0/33', '10.0.0.0/', '10.0.0/24', '10.0.0.0/24/1'])('refuses %j as a subnet', (text) => {
+  it.each(['10.0.0.0', '10.0.0.0/33', '10.0.0.0/', '10.0.0/24', '10.0.0.0/24/1'])('rejects %j as a subnet', (text) => {
     expect(parseIpv4Subnet(text)).toBeUndefined();
   });
 });

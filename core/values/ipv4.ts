@@ -1,10 +1,10 @@
-/** An IPv4 subnet in CIDR notation, with the host bits of `address` kept. */
+/** An IPv4 subnet: its network address and prefix length. */
 export interface Ipv4Subnet {
   readonly network: number;
   readonly prefixLength: number;
 }
 
-/** The address as an unsigned 32-bit number; `undefined` when it is not a dotted quad. */
+/** Parses a dotted quad as an unsigned 32-bit number; `undefined` if it is invalid. */
 export function parseIpv4(text: string): number | undefined {
   let value = 0;
   let octet = 0;
@@ -33,11 +33,11 @@ export function parseIpv4(text: string): number | undefined {
 const dot = 0x2e;
 const zero = 0x30;
 
-/** An address from its number, as a dotted quad: the inverse of parseIpv4. */
+/** Formats a number as a dotted quad: the inverse of `parseIpv4`. */
 export const renderIpv4 = (address: number): string =>
   `${address >>> 24}.${(address >>> 16) & 255}.${(address >>> 8) & 255}.${address & 255}`;
 
-/** The subnet that a text such as `10.0.0.0/24` names; `undefined` when it names none. */
+/** Parses CIDR notation such as `10.0.0.0/24`; `undefined` if it is invalid. */
 export function parseIpv4Subnet(text: string): Ipv4Subnet | undefined {
   const [address, prefix, ...rest] = text.split('/');
   const value = address === undefined ? undefined : parseIpv4(address);
@@ -53,7 +53,7 @@ export function subnetsOverlap(a: Ipv4Subnet, b: Ipv4Subnet): boolean {
   return subnetContains(wider, (wider === a ? b : a).network);
 }
 
-/** Whether an address names one host of the subnet: neither its first, the network, nor its last, the broadcast address. */
+/** Whether an address is a host address in the subnet, and so neither its network nor its broadcast address. */
 export function isHostOf(subnet: Ipv4Subnet, address: number): boolean {
   if (!subnetContains(subnet, address)) return false;
   const size = 2 ** (32 - subnet.prefixLength);
@@ -64,7 +64,7 @@ export function subnetContains(subnet: Ipv4Subnet, address: number): boolean {
   return networkOf(address, subnet.prefixLength) === subnet.network;
 }
 
-/** The same for texts such as `10.0.0.0/24` and `10.0.0.7`; false when one of them is none. */
+/** `subnetContains` for strings such as `10.0.0.7` and `10.0.0.0/24`; false if either is invalid. */
 export function isInSubnet(address: string, subnet: string): boolean {
   const [range, value] = [parseIpv4Subnet(subnet), parseIpv4(address)];
   return range !== undefined && value !== undefined && subnetContains(range, value);

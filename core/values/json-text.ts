@@ -1,12 +1,14 @@
-/** What a terminal obeys (C1 controls, such as U+009B), and what turns the reading direction. JSON leaves it as it is. */
+/**
+ * Characters that JSON does not escape but terminals interpret: C1 controls such as U+009B, and bidirectional controls.
+ */
 const steering = /[\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]/g;
 
-/** The text of a quoted string, of JSON or of YAML in double quotes, with such characters as escapes. */
+/** Escapes those characters in a JSON string or a double-quoted YAML string. */
 export const escapeSteering = (text: string): string =>
   text.replaceAll(steering, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 export const steers = (text: string): boolean => text.search(steering) >= 0;
 
-/** JSON that may be read on a terminal, whatever machines say of themselves. */
+/** JSON that is safe to print on a terminal, whatever strings the machines report. */
 export const jsonText = (value: unknown, indentation?: number): string =>
   escapeSteering(JSON.stringify(value, undefined, indentation));

@@ -10,7 +10,7 @@ export function parseMac(text: string): MacAddress | undefined {
   return (digits.match(/../g) ?? []).join(':') as MacAddress;
 }
 
-/** The first six bytes of a hardware address as text. */
+/** Formats the first six bytes of a hardware address. */
 export function macOfBytes(bytes: Uint8Array): MacAddress {
   const layout = bytes.length < 6 ? sixOctets.slice(0, Math.max(0, 2 * bytes.length - 1)) : sixOctets;
   return hexText(bytes, layout) as MacAddress;

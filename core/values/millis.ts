@@ -1,11 +1,11 @@
-/** A span of time in milliseconds. The brand keeps a bare number from being taken for one. */
+/** A duration in milliseconds. The brand prevents passing a bare number by mistake. */
 export type Millis = number & { readonly __unit: 'ms' };
 
 export const millis = (count: number): Millis => count as Millis;
 export const seconds = (count: number): Millis => millis(count * 1000);
 export const minutes = (count: number): Millis => seconds(count * 60);
 
-/** Renders a span as a person says it: `45s`, `3m05s`. */
+/** Formats a duration: `45s`, `3m05s`. */
 export function renderDuration(span: Millis): string {
   const total = Math.max(0, Math.round(span / 1000));
   if (total < 60) return `${total}s`;

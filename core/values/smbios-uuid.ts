@@ -1,6 +1,6 @@
 /**
- * UUIDs that boards are sold with and that tell no machine from another, in SMBIOS 2.6 byte order: firmware vendors'
- * placeholders, and one that was hard-coded for a whole product (SolidRun's LX2160A until 2021).
+ * Vendor default UUIDs, which identify no machine, in SMBIOS 2.6 byte order. They are firmware placeholders, plus one
+ * that was hard-coded for a whole product (SolidRun's LX2160A until 2021).
  */
 const defaultUuids: ReadonlySet<string> = new Set([
   '03000200-0400-0500-0006-000700080009',
@@ -13,10 +13,10 @@ const defaultUuids: ReadonlySet<string> = new Set([
   '8a95d198-7f46-11e5-bf8b-08002704d48e',
 ]);
 
-/** One octet, sixteen times: blank (00, not present), not set (ff), or the filler of a factory. */
+/** One octet repeated sixteen times: not present (00), not set (ff), or a factory filler. */
 const oneOctet = /^(..)\1{15}$/;
 
-/** Whether a UUID can name a machine at all: well-formed, not blank, and no vendor's default in either byte order. */
+/** Whether a UUID can identify a machine: well-formed, not blank, and not a vendor default in either byte order. */
 export function isTellingUuid(uuid: string): boolean {
   if (!/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(uuid)) return false;
   if (oneOctet.test(uuid.replaceAll('-', ''))) return false;
@@ -24,15 +24,15 @@ export function isTellingUuid(uuid: string): boolean {
 }
 
 /**
- * A UUID regardless of the byte order of its first three fields: boards with an SMBIOS before 2.6, and some network
- * firmware (DHCP option 97), write them the other way round than Talos reads them.
+ * Normalizes the byte order of the first three UUID fields. Boards with SMBIOS before 2.6 and some network firmware
+ * (DHCP option 97) use the opposite order from Talos.
  */
 export function canonicalUuid(uuid: string): string {
   const swapped = swapUuid(uuid);
   return swapped < uuid ? swapped : uuid;
 }
 
-/** Whether two UUIDs are the same board's, in whichever byte order each was told or written down. */
+/** Whether two UUIDs are equal in either byte order. */
 export const isSameUuid = (one: string, other: string): boolean => one === other || one === swapUuid(other);
 
 function swapUuid(uuid: string): string {

@@ -1,6 +1,6 @@
 import { type Ipv4Subnet, parseIpv4Subnet } from './ipv4.ts';
 
-/** Private (RFC 1918), shared (RFC 6598), link-local (RFC 3927) and loopback addresses: nobody else's machines are there. */
+/** Private (RFC 1918), shared (RFC 6598), link-local (RFC 3927) and loopback ranges, which contain no public hosts. */
 const own: readonly Ipv4Subnet[] = [
   '10.0.0.0/8',
   '172.16.0.0/12',
@@ -10,7 +10,7 @@ const own: readonly Ipv4Subnet[] = [
   '127.0.0.0/8',
 ].flatMap((text) => parseIpv4Subnet(text) ?? []);
 
-/** Whether all addresses of a subnet are of networks that are not routed on the Internet. */
+/** Whether a subnet lies entirely within a range that is not routed on the Internet. */
 export const isPrivateSubnet = ({ network, prefixLength }: Ipv4Subnet): boolean =>
   own.some((range) => {
     const size = 2 ** (32 - range.prefixLength);

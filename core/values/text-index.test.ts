@@ -5,8 +5,8 @@ import { at, emptyVector, put, type Vector, valuesOf } from './vector.ts';
 
 const change = fc.tuple(fc.integer({ min: 0, max: 2 ** 20 - 1 }), fc.option(fc.nat(), { nil: undefined }));
 
-describe('a vector', () => {
-  it('holds at each place what was put there last, gives all in order, and leaves the old ones as they were', () => {
+describe('persistent vector', () => {
+  it('returns the last value put at each index, iterates in order, and leaves earlier versions unchanged', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
         const model = new Map<number, number>();
@@ -26,8 +26,8 @@ describe('a vector', () => {
   });
 });
 
-describe('a text index', () => {
-  it('finds under each key what was set last', () => {
+describe('persistent string map', () => {
+  it('returns the last value set for each key', () => {
     const key = fc.oneof(fc.string(), fc.constantFrom('a', 'b', '__proto__', ''));
     fc.assert(
       fc.property(fc.array(fc.tuple(key, fc.option(fc.nat(), { nil: undefined }))), (changes) => {
@@ -42,7 +42,7 @@ describe('a text index', () => {
     );
   });
 
-  it('tells keys apart that share a bucket', () => {
+  it('distinguishes keys that share a bucket', () => {
     const texts = Array.from({ length: 20_000 }, (_, count) => `52:54:00:${count}`);
     const index = texts.reduce<TextIndex<string>>((all, text) => setText(all, text, text), emptyIndex);
     expect(texts.filter((text) => getText(index, text) !== text)).toEqual([]);

@@ -1,6 +1,6 @@
 import { at, emptyVector, put, type Vector } from './vector.ts';
 
-/** An immutable map from texts to values; `setText` takes a time that hardly grows with the number of entries. */
+/** An immutable map with string keys. `setText` takes nearly constant time. */
 export type TextIndex<V> = Vector<readonly (readonly [string, V])[]>;
 
 export const emptyIndex: TextIndex<never> = emptyVector;
@@ -8,7 +8,7 @@ export const emptyIndex: TextIndex<never> = emptyVector;
 export const getText = <V>(index: TextIndex<V>, key: string): V | undefined =>
   at(index, hashOf(key))?.find(([other]) => other === key)?.[1];
 
-/** The index with this value for the key; `undefined` takes it out. */
+/** Returns a map with the key set to this value; `undefined` deletes the key. */
 export function setText<V>(index: TextIndex<V>, key: string, value: V | undefined): TextIndex<V> {
   const hash = hashOf(key);
   const others = (at(index, hash) ?? []).filter(([other]) => other !== key);

@@ -1,11 +1,11 @@
-/** A part of each day, in minutes since midnight by the clock of this computer; it may go over midnight. */
+/** A daily maintenance window in minutes since midnight, local time. It may span midnight. */
 export interface TimeWindow {
   readonly from: number;
-  /** Not in it any more. */
+  /** Exclusive. */
   readonly to: number;
 }
 
-/** `undefined` for what is no `22:00-04:00`. */
+/** Parses a window such as `22:00-04:00`; `undefined` if it is invalid. */
 export function parseWindow(text: string): TimeWindow | undefined {
   const [, ...parts] = /^(\d\d):(\d\d)-(\d\d):(\d\d)$/.exec(text) ?? [];
   const [fromHour = 24, fromMinute = 0, toHour = 24, toMinute = 0] = parts.map(Number);
@@ -19,6 +19,6 @@ export function isInWindow({ from, to }: TimeWindow, at: Date): boolean {
   return from < to ? from <= now && now < to : from <= now || now < to;
 }
 
-/** `22:00` of the minute 1320. */
+/** Formats minutes since midnight: 1320 is `22:00`. */
 export const timeText = (minute: number) =>
   [Math.floor(minute / 60), minute % 60].map((part) => String(part).padStart(2, '0')).join(':');

@@ -1,6 +1,6 @@
 /**
- * An immutable list whose places are numbered from 0 and may be empty. `put` gives a new one that shares all but a few
- * nodes of 32 places with the old, so that both stay usable and neither is copied.
+ * An immutable sparse array. `put` returns a new vector that shares all but a few 32-slot nodes with the old one, so
+ * both stay usable without a full copy.
  */
 export interface Vector<T> {
   readonly depth: number;
@@ -27,7 +27,7 @@ export function at<T>({ depth, root }: Vector<T>, index: number): T | undefined 
   return (node as Leaf<T> | undefined)?.value;
 }
 
-/** The vector with this value at the place; `undefined` empties it. */
+/** Returns a vector with this value at the index; `undefined` clears it. */
 export function put<T>(vector: Vector<T>, index: number, value: T | undefined): Vector<T> {
   let { depth, root } = vector;
   while (index >= width ** depth) {
@@ -37,7 +37,7 @@ export function put<T>(vector: Vector<T>, index: number, value: T | undefined): 
   return { depth, root: putIn(root, depth - 1, index, value) ?? [] };
 }
 
-/** `undefined` when nothing is left in it: what was taken out must cost nothing. */
+/** Returns `undefined` for a node that becomes empty, so that deleted values use no memory. */
 function putIn<T>(node: Node<T>, level: number, index: number, value: T | undefined): Node<T> | undefined {
   const place = (index >>> (level * bits)) & (width - 1);
   const copy = [...node];
@@ -46,7 +46,7 @@ function putIn<T>(node: Node<T>, level: number, index: number, value: T | undefi
   return value === undefined && copy.every((one) => one === undefined) ? undefined : copy;
 }
 
-/** All values that are there, by their places. */
+/** Yields all values in index order. */
 export function* valuesOf<T>({ depth, root }: Vector<T>): Generator<T, undefined> {
   yield* valuesIn(root, depth - 1);
 }

@@ -1,4 +1,5 @@
 import { isHostOf, parseIpv4, parseIpv4Subnet, subnetContains, subnetsOverlap } from '../../values/ipv4.ts';
+import { plural } from '../../values/plural.ts';
 import { canonicalUuid } from '../../values/smbios-uuid.ts';
 import { parseAddressRange } from '../keys/text-forms.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
@@ -6,13 +7,13 @@ import { type Refuse, renderPath } from './refuse.ts';
 
 type Path = readonly (string | number)[];
 
-/** Every address is a host of the machines' network. */
+/** Checks that every address is a host address in `network.subnet`. */
 export function checkSubnet(spec: RackFileSpec, refuse: Refuse): void {
   const { network, machines } = spec;
   const subnet = parseIpv4Subnet(network.subnet);
   const check = (path: Path, text: string | undefined, value = text === undefined ? undefined : parseIpv4(text)) => {
     if (subnet === undefined || value === undefined || isHostOf(subnet, value)) return;
-    const what = subnetContains(subnet, value) ? 'is no host of' : 'is outside';
+    const what = subnetContains(subnet, value) ? 'is not a host address in' : 'is outside';
     refuse(path, `${String(text)} ${what} network.subnet; allowed: an address in ${network.subnet}`);
   };
   check(['network', 'vip'], network.vip);
@@ -26,12 +27,10 @@ export function checkSubnet(spec: RackFileSpec, refuse: Refuse): void {
   }
 }
 
-/** The ranges of addresses that a rack file gives away, and how many each has to hold. */
+/** The address ranges that the rack file allocates from, each with its required size. */
 const rangesOf = ({ classes = {}, platform }: RackFileSpec) => [
   ...Object.entries(classes).flatMap(([name, { addresses, count = 0 }]) =>
-    addresses === undefined
-      ? []
-      : [{ path: ['classes', name, 'addresses'], addresses, count, of: `the class ${name}` }],
+    addresses === undefined ? [] : [{ path: ['classes', name, 'addresses'], addresses, count, of: `class ${name}` }],
   ),
   ...(platform?.serviceAddresses ?? []).map((addresses, at) => ({
     path: ['platform', 'serviceAddresses', at],
@@ -41,7 +40,7 @@ const rangesOf = ({ classes = {}, platform }: RackFileSpec) => [
   })),
 ];
 
-/** Nodes, pods and services must be told apart by their addresses. */
+/** Checks that the node, pod and service subnets do not overlap. */
 export function checkOverlaps({ network, cluster }: RackFileSpec, refuse: Refuse): void {
   const named = [
     { path: ['network', 'subnet'], text: network.subnet },
@@ -52,7 +51,10 @@ export function checkOverlaps({ network, cluster }: RackFileSpec, refuse: Refuse
     for (const other of named.slice(0, index)) {
       const [mine, theirs] = [parseIpv4Subnet(text), parseIpv4Subnet(other.text)];
       if (mine === undefined || theirs === undefined || !subnetsOverlap(mine, theirs)) continue;
-      refuse(path, `${text} overlaps ${renderPath(other.path)} ${other.text}; allowed: a subnet apart from it`);
+      refuse(
+        path,
+        `${text} overlaps ${renderPath(other.path)} ${other.text}; allowed: a subnet that does not overlap it`,
+      );
     }
   }
 }
@@ -66,11 +68,14 @@ export function checkPorts({ boot: { ports } }: RackFileSpec, refuse: Refuse): v
   for (const [index, [name, port]] of udp.entries()) {
     const other = udp.slice(0, index).find(([, taken]) => taken === port);
     if (other !== undefined)
-      refuse(['boot', 'ports', name], `${port} is boot.ports.${other[0]} too; allowed: another port`);
+      refuse(['boot', 'ports', name], `${port} is already used by boot.ports.${other[0]}; allowed: another port`);
   }
 }
 
-/** Names, identities, addresses and disks are used once; the addresses of a class, or of Services, are nobody else's. */
+/**
+ * Checks that names, identities, addresses and disks are unique, and that class and Service ranges overlap nothing
+ * else.
+ */
 export function checkUniqueness(spec: RackFileSpec, refuse: Refuse): void {
   const { network, machines } = spec;
   const first = new Map<string, string>();
@@ -79,7 +84,7 @@ export function checkUniqueness(spec: RackFileSpec, refuse: Refuse): void {
     const key = `${what} ${what === 'uuid' ? canonicalUuid(value) : value}`;
     const earlier = first.get(key);
     if (earlier === undefined) first.set(key, renderPath(path));
-    else refuse(path, `${value} is used twice; the first is ${earlier}`);
+    else refuse(path, `${value} is used twice; first used at ${earlier}`);
   };
   claim('address', network.vip, ['network', 'vip']);
   claim('address', network.gateway, ['network', 'gateway']);
@@ -88,7 +93,7 @@ export function checkUniqueness(spec: RackFileSpec, refuse: Refuse): void {
     claim('uuid', machine.uuid, ['machines', index, 'uuid']);
     claim('mac', machine.mac, ['machines', index, 'mac']);
     claim('address', machine.address, ['machines', index, 'address']);
-    // The management controller of a chassis has several machines, and each its own UUID.
+    // Machines in one chassis may share a BMC, which distinguishes them by UUID.
     const isOfChassis = machines.slice(0, index).some(({ bmc }) => bmc?.address === machine.bmc?.address);
     if (!isOfChassis) claim('address', machine.bmc?.address, ['machines', index, 'bmc', 'address']);
     claim('serial', machine.disk?.serial, ['machines', index, 'disk', 'serial']);
@@ -107,10 +112,14 @@ export function checkUniqueness(spec: RackFileSpec, refuse: Refuse): void {
     const range = parseAddressRange(addresses);
     if (range === undefined) continue;
     const size = range.last - range.first + 1;
-    if (size < count) refuse(path, `holds ${size} addresses for ${count} machines; allowed: at least as many`);
+    if (size < count)
+      refuse(
+        path,
+        `has ${plural(size, 'address', 'addresses')} for ${plural(count, 'machine')}; allowed: at least one address per machine`,
+      );
     for (const { path: where, value } of taken) {
       if (value >= range.first && value <= range.last)
-        refuse(path, `holds the address of ${where}; allowed: a range without it`);
+        refuse(path, `contains the address of ${where}; allowed: a range that excludes it`);
     }
     const other = ranges.find((one) => range.first <= one.last && one.first <= range.last);
     if (other !== undefined) refuse(path, `overlaps the addresses of ${other.of}`);

@@ -1,7 +1,9 @@
 import type { RackFileSpec } from '../rack-spec.ts';
 import type { Refuse } from './refuse.ts';
 
-/** A way to boot that this mode of DHCP cannot lead anybody on is refused, instead of found out in front of the rack. */
+/**
+ * Rejects boot methods that cannot work with the DHCP mode, so that they fail validation instead of failing at boot.
+ */
 export function checkBootWay({ boot, classes = {}, machines }: RackFileSpec, refuse: Refuse): void {
   const { dhcp } = boot;
   const own = [
@@ -17,7 +19,7 @@ export function checkBootWay({ boot, classes = {}, machines }: RackFileSpec, ref
     if (dhcp === 'firmware' && config !== undefined && config.length > 0)
       refuse(
         [...path, 'maintenanceConfig'],
-        'is for machines that boot through iPXE, which gets no address with boot.dhcp: firmware; allowed: none',
+        'requires iPXE, which gets no address with boot.dhcp: firmware; allowed: none',
       );
   }
   for (const { path, way } of [{ path: ['boot'], way: boot }, ...own]) {
@@ -27,14 +29,14 @@ export function checkBootWay({ boot, classes = {}, machines }: RackFileSpec, ref
         'is ipxe, which gets no address with boot.dhcp: firmware; allowed: auto, uefi-http, uefi-tftp',
       );
     if (dhcp === 'off' && way?.localDisk !== undefined && way.localDisk !== 'silence')
-      refuse([...path, 'localDisk'], 'needs our replies, and boot.dhcp is off; allowed: silence');
+      refuse([...path, 'localDisk'], 'requires DHCP replies from Rackwright, but boot.dhcp is off; allowed: silence');
   }
   if (dhcp !== 'off') return;
   for (const { path, way } of own) {
     if (way?.through !== undefined && way.through !== boot.through)
       refuse(
         [...path, 'through'],
-        `is ${way.through}, and with boot.dhcp: off another server says one thing to all; allowed: ${boot.through}`,
+        `is ${way.through}, but with boot.dhcp: off an external server gives all machines the same boot method; allowed: ${boot.through}`,
       );
   }
 }

@@ -3,33 +3,37 @@ import { parseAddressRange } from '../keys/text-forms.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import type { Refuse } from './refuse.ts';
 
-/** There is one thing to boot, and whoever gives addresses has some to give. */
+/** Checks that there is exactly one boot image source, and that the address pools match the DHCP mode. */
 export function checkBoot({ boot, network }: RackFileSpec, refuse: Refuse): void {
   const { uki, assets, dhcp, pool, relayedPools } = boot;
   const hasUki = uki.amd64 !== undefined || uki.arm64 !== undefined;
   if (!hasUki && assets === undefined)
     refuse(['boot', 'uki'], 'names no file; allowed: amd64, arm64 or both, or boot.assets instead');
-  if (hasUki && assets !== undefined) refuse(['boot', 'assets'], 'stands beside boot.uki; allowed: one of the two');
+  if (hasUki && assets !== undefined)
+    refuse(['boot', 'assets'], 'cannot be combined with boot.uki; allowed: one of the two');
   const gives = dhcp === 'full' || dhcp === 'firmware';
   if (gives && pool === undefined)
     refuse(
       ['boot', 'dhcp'],
-      `${dhcp} gives addresses and boot.pool names none; allowed: a pool such as 10.0.0.100-10.0.0.199`,
+      `${dhcp} assigns addresses, but boot.pool is not set; allowed: a pool such as 10.0.0.100-10.0.0.199`,
     );
   if (!gives && pool !== undefined)
     refuse(
       ['boot', 'pool'],
-      `is for boot.dhcp full or firmware, and boot.dhcp is ${dhcp}; allowed: one without the other`,
+      `requires boot.dhcp full or firmware, but boot.dhcp is ${dhcp}; allowed: remove the pool or change boot.dhcp`,
     );
   if (dhcp !== 'full' && relayedPools.length > 0)
-    refuse(['boot', 'relayedPools'], `are for boot.dhcp full, and boot.dhcp is ${dhcp}; allowed: leave them out`);
+    refuse(['boot', 'relayedPools'], `requires boot.dhcp full, but boot.dhcp is ${dhcp}; allowed: remove the pools`);
   if (pool !== undefined) checkRange(['boot', 'pool'], pool, network.subnet, refuse);
   for (const [index, { addresses, subnet, gateway }] of relayedPools.entries()) {
     checkRange(['boot', 'relayedPools', index, 'addresses'], addresses, subnet, refuse);
     const range = parseIpv4Subnet(subnet);
     const value = gateway === undefined ? undefined : parseIpv4(gateway);
     if (range !== undefined && value !== undefined && !isHostOf(range, value))
-      refuse(['boot', 'relayedPools', index, 'gateway'], `is no host of ${subnet}; allowed: an address in it`);
+      refuse(
+        ['boot', 'relayedPools', index, 'gateway'],
+        `is not a host address in ${subnet}; allowed: an address in that subnet`,
+      );
   }
 }
 
@@ -38,5 +42,5 @@ function checkRange(path: readonly (string | number)[], addresses: string, withi
   const subnet = parseIpv4Subnet(within);
   if (range === undefined || subnet === undefined) return;
   if (!isHostOf(subnet, range.first) || !isHostOf(subnet, range.last))
-    refuse(path, `${addresses} leads out of ${within}; allowed: a range inside`);
+    refuse(path, `${addresses} extends outside ${within}; allowed: a range inside that subnet`);
 }

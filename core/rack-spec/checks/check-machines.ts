@@ -4,7 +4,10 @@ import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
 import type { Refuse } from './refuse.ts';
 
-/** Each machine has a class that is there, and with it a role and an install disk; each choosing class has them too. */
+/**
+ * Checks that each machine's class exists, and that each machine and each class with a selector has a role and an
+ * install disk.
+ */
 export function checkClasses(spec: RackFileSpec, refuse: Refuse): void {
   const { machines, classes = {} } = spec;
   const names = Object.keys(classes);
@@ -12,18 +15,18 @@ export function checkClasses(spec: RackFileSpec, refuse: Refuse): void {
     const path = ['machines', index];
     const of = classOf(spec, entry);
     if (entry.class !== undefined && of === undefined) {
-      const allowed = names.length === 0 ? 'there are no classes' : `allowed: ${names.join(', ')}`;
-      refuse([...path, 'class'], `there is no class ${entry.class}; ${allowed}`);
+      const allowed = names.length === 0 ? 'no classes are defined' : `allowed: ${names.join(', ')}`;
+      refuse([...path, 'class'], `class ${entry.class} is not defined; ${allowed}`);
       continue;
     }
-    const what = of === undefined ? '' : ` in it or in its class ${String(entry.class)}`;
+    const what = of === undefined ? '' : ` from both the machine and its class ${String(entry.class)}`;
     if (entry.role === undefined && of?.role === undefined)
       refuse([...path, 'role'], `is missing${what}; allowed: controlplane, worker`);
     if (entry.role !== undefined && of?.role !== undefined && entry.role !== of.role) {
-      refuse([...path, 'role'], `is ${entry.role}, but its class ${String(entry.class)} is for a ${of.role}`);
+      refuse([...path, 'role'], `is ${entry.role}, but its class ${String(entry.class)} has role ${of.role}`);
     }
     if (entry.disk === undefined && of?.disk === undefined)
-      refuse([...path, 'disk'], `is missing${what}; allowed: a selector that fits exactly one disk`);
+      refuse([...path, 'disk'], `is missing${what}; allowed: a selector that matches exactly one disk`);
   }
   for (const [name, of] of Object.entries(classes)) {
     if (of.selector === undefined) continue;
@@ -35,7 +38,10 @@ export function checkClasses(spec: RackFileSpec, refuse: Refuse): void {
     }
   }
   if (machines.length === 0 && Object.values(classes).every(({ selector }) => selector === undefined)) {
-    refuse(['machines'], 'names no machine, and no class has a selector; allowed: at least one of the two');
+    refuse(
+      ['machines'],
+      'is empty, and no class has a selector; allowed: at least one machine or one class with a selector',
+    );
   }
 }
 
@@ -47,11 +53,11 @@ export function checkControlPlane(spec: RackFileSpec, refuse: Refuse): void {
   );
   const count = named + chosen;
   if (count % 2 === 0) {
-    refuse(['machines'], `has ${count} control planes; allowed: an odd number, so that etcd keeps a majority`);
+    refuse(['machines'], `has ${count} control planes; allowed: an odd number, for etcd quorum`);
   }
 }
 
-/** What the keys of a machine's network say together, where they stand. */
+/** Checks the network settings of each machine and class for consistency, where they are declared. */
 export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: Refuse): void {
   for (const [index, { network }] of machines.entries())
     if (network !== undefined) checkNetwork(network, ['machines', index, 'network'], refuse);
@@ -59,30 +65,37 @@ export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: 
     if (network === undefined) continue;
     const path = ['classes', name, 'network'];
     checkNetwork(network, path, refuse);
-    // One address for all machines of a class would be used twice.
+    // A static address in a class would be shared by all its machines.
     for (const key of ['vlans', 'links'] as const) {
       for (const [at, one] of (network[key] ?? []).entries()) {
         if (one.address === undefined) continue;
-        refuse([...path, key, at, 'address'], 'would be that of every machine of the class; allowed: dhcp, or neither');
+        refuse(
+          [...path, key, at, 'address'],
+          'would be shared by every machine of the class; allowed: dhcp, or no address',
+        );
       }
     }
     if (selector === undefined) continue;
     const withMac = network.bond?.members.findIndex((member) => member.mac !== undefined) ?? -1;
     if (withMac >= 0)
-      refuse([...path, 'bond', 'members', withMac, 'mac'], 'would fit one machine of the class; allowed: name, driver');
+      refuse(
+        [...path, 'bond', 'members', withMac, 'mac'],
+        'would match only one machine of the class; allowed: name, driver',
+      );
   }
 }
 
 function checkNetwork(network: MachineNetwork, path: readonly (string | number)[], refuse: Refuse): void {
   const { bond, vlan, vlans = [], links = [], mtu } = network;
   if (bond !== undefined && bond.mode !== '802.3ad' && bond.lacpRate !== undefined)
-    refuse([...path, 'bond', 'lacpRate'], `has no meaning with ${bond.mode}; allowed: only with 802.3ad`);
+    refuse([...path, 'bond', 'lacpRate'], `has no effect with ${bond.mode}; allowed: only with 802.3ad`);
   const ids = new Set(vlan === undefined ? [] : [vlan]);
   for (const [at, one] of vlans.entries()) {
-    if (ids.has(one.id)) refuse([...path, 'vlans', at, 'id'], `${one.id} is there twice; allowed: another number`);
+    if (ids.has(one.id))
+      refuse([...path, 'vlans', at, 'id'], `VLAN ${one.id} is listed twice; allowed: another VLAN id`);
     ids.add(one.id);
     if (mtu !== undefined && (one.mtu ?? 0) > mtu)
-      refuse([...path, 'vlans', at, 'mtu'], `is above the ${mtu} of the link below it; allowed: at most as much`);
+      refuse([...path, 'vlans', at, 'mtu'], `exceeds the MTU ${mtu} of the parent link; allowed: at most ${mtu}`);
   }
   for (const [key, list] of [
     ['vlans', vlans],
@@ -91,18 +104,20 @@ function checkNetwork(network: MachineNetwork, path: readonly (string | number)[
     for (const [at, { address, dhcp, routes = [] }] of list.entries()) {
       const here = [...path, key, at];
       if (address !== undefined && dhcp === true)
-        refuse([...here, 'address'], 'stands beside dhcp: true; allowed: one of them');
+        refuse([...here, 'address'], 'cannot be combined with dhcp: true; allowed: one of the two');
       const subnet = address === undefined ? undefined : parseIpv4Subnet(address);
       for (const [index, { via }] of routes.entries()) {
         const router = parseIpv4(via);
         if (subnet === undefined || router === undefined || subnetContains(subnet, router)) continue;
-        refuse([...here, 'routes', index, 'via'], `${via} is outside of ${String(address)}, so that nobody reaches it`);
+        refuse([...here, 'routes', index, 'via'], `${via} is outside ${String(address)}, so it is unreachable`);
       }
     }
   }
 }
 
-/** A node whose address is in none of the subnets would never get one. */
+/**
+ * Checks that each machine has an address in the kubelet and etcd subnets. Otherwise it would never get a node address.
+ */
 export function checkNodeSubnets(spec: RackFileSpec, refuse: Refuse): void {
   for (const key of ['kubeletSubnets', 'etcdSubnets'] as const) {
     const subnets = spec.cluster[key] ?? [];
@@ -114,13 +129,13 @@ export function checkNodeSubnets(spec: RackFileSpec, refuse: Refuse): void {
       const others = [...(network.vlans ?? []), ...(network.links ?? [])];
       const own = [entry.address, ...others.flatMap(({ address }) => address?.split('/')[0] ?? [])];
       if (own.some((address) => subnets.some((subnet) => isInSubnet(address, subnet)))) return false;
-      // What DHCP gives is not known here, and etcd has to be told the one subnet of its machine.
+      // DHCP addresses are unknown here, and etcd must be configured with exactly one subnet per machine.
       return !others.some(({ dhcp }) => dhcp === true) || (key === 'etcdSubnets' && subnets.length > 1);
     });
     if (without !== undefined)
       refuse(
         ['cluster', key],
-        `holds no address of ${without.name} that is written here; allowed: subnets that every machine is in`,
+        `contains no configured address of ${without.name}; allowed: subnets that cover every machine`,
       );
   }
 }

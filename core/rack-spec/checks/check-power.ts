@@ -1,20 +1,23 @@
 import type { RackFileSpec } from '../rack-spec.ts';
 import type { Refuse } from './refuse.ts';
 
-/** Who is to switch a machine can tell which one it is. */
+/** Checks that Wake-on-LAN and shared BMCs can identify their machines. */
 export function checkPower({ machines }: RackFileSpec, refuse: Refuse): void {
   for (const [index, { power, mac, bmc, uuid }] of machines.entries()) {
     const path = ['machines', index];
     if (power?.wakeOnLan === true && mac === undefined)
       refuse(
         [...path, 'power', 'wakeOnLan'],
-        'wakes a machine by its mac, and the entry has none; allowed: with a mac',
+        'requires a MAC address, but the entry has none; allowed: together with mac',
       );
     const isShared = bmc !== undefined && machines.some((one, at) => at !== index && one.bmc?.address === bmc.address);
     if (!isShared) continue;
     if (bmc.through === 'ipmi')
-      refuse([...path, 'bmc', 'address'], `${bmc.address} is used twice; with ipmi each machine has its own`);
+      refuse(
+        [...path, 'bmc', 'address'],
+        `${bmc.address} is used twice; with ipmi each machine needs its own BMC address`,
+      );
     else if (uuid === undefined)
-      refuse([...path, 'uuid'], `is missing; ${bmc.address} has several machines, and tells them by it`);
+      refuse([...path, 'uuid'], `is missing; BMC ${bmc.address} manages several machines and identifies them by UUID`);
   }
 }

@@ -5,7 +5,7 @@ import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
 import type { Refuse } from './refuse.ts';
 
-/** Each pool can be made, and is of one kind wherever it is. */
+/** Checks that each pool can be created and has the same kind on every machine. */
 export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, refuse: Refuse): void {
   const owners = [
     ...Object.entries(classes).map(([name, { storage }]) => ({ storage, path: ['classes', name] })),
@@ -20,25 +20,26 @@ export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, 
       const elsewhere = kinds.get(name) ?? kind;
       kinds.set(name, elsewhere);
       if ('disks' in one && names.indexOf(name) !== names.lastIndexOf(name))
-        refuse(here, `the pool ${name} is there twice; allowed: another name, or one pool with a list of disks`);
+        refuse(here, `pool ${name} is defined twice; allowed: another name, or one pool with a list of disks`);
       else if (elsewhere !== kind)
-        refuse(here, `the pool ${name} is ${kind} here and ${elsewhere} elsewhere; allowed: one kind for a name`);
-      if (mirror && kind === 'lvm') refuse([...here, 'mirror'], 'is not made of lvm; allowed: with lvm-thin or zfs');
+        refuse(here, `pool ${name} is ${kind} here and ${elsewhere} elsewhere; allowed: one kind per pool name`);
+      if (mirror && kind === 'lvm')
+        refuse([...here, 'mirror'], 'is not supported with lvm; allowed: with lvm-thin or zfs');
       if (mirror && kind === 'lvm-thin' && nodeAgent === undefined) refuse([...here, 'mirror'], needsAgent);
     }
   }
 }
 
-const needsAgent = 'is set up by the node agent; allowed: with its image under nodeAgent';
+const needsAgent = 'requires the node agent; allowed: with its image set in nodeAgent';
 
-/** `storage` of the rack fits its machines. */
+/** Checks that the top-level `storage` settings are consistent with the machines. */
 export function checkStorageSettings(file: RackFileSpec, refuse: Refuse): void {
   const { storage, nodeAgent } = file;
   if (storage?.driver === 'local') {
     if (nodeAgent === undefined) refuse(['storage', 'driver'], `local ${needsAgent}`);
     for (const key of ['replicas', 'network'] as const)
       if (storage[key] !== undefined)
-        refuse(['storage', key], 'has no meaning for local volumes; allowed: with driver: linstor');
+        refuse(['storage', key], 'has no effect for local volumes; allowed: with driver: linstor');
   } else if (storage?.network !== undefined) checkReplication(file, storage.network, refuse);
 }
 
@@ -53,7 +54,7 @@ function checkReplication(file: RackFileSpec, subnet: string, refuse: Refuse): v
     if (!isThere)
       refuse(
         ['machines', at],
-        `has a pool and no address in storage.network; allowed: one of ${subnet}, or dhcp, under network.vlans or network.links`,
+        `has a pool but no address in storage.network; allowed: an address in ${subnet}, or dhcp, under network.vlans or network.links`,
       );
   }
 }

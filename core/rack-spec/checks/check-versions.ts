@@ -3,7 +3,10 @@ import type { RackFileSpec } from '../rack-spec.ts';
 import { minorOf, supportedKubernetesMinors, supportedTalosMinors } from '../supported-versions.ts';
 import type { Refuse } from './refuse.ts';
 
-/** Refuses a Talos that no config is made for, an installer that it never had, and a Kubernetes that it does not run. */
+/**
+ * Rejects an unsupported Talos version, an installer image that it does not have, and an incompatible Kubernetes
+ * version.
+ */
 export function checkVersions({ talos, kubernetes }: RackFileSpec, refuse: Refuse): void {
   const talosMinor = supportedTalosMinors.find((minor) => minor === minorOf(talos.version));
   if (talosMinor === undefined) {
@@ -12,7 +15,7 @@ export function checkVersions({ talos, kubernetes }: RackFileSpec, refuse: Refus
     return;
   }
   if (talos.installer === plainInstaller && !isPlainInstallerPublished(talos.version)) {
-    const allowed = 'leave installer out, or say with schematic what it is to have';
+    const allowed = 'omit installer, or set schematic instead';
     refuse(['talos', 'installer'], `${plainInstaller} does not exist for Talos ${talos.version}; allowed: ${allowed}`);
   }
   const [oldest, newest] = supportedKubernetesMinors[talosMinor];
@@ -21,7 +24,7 @@ export function checkVersions({ talos, kubernetes }: RackFileSpec, refuse: Refus
     const allowed = `v1.${oldest}.x to v1.${newest}.x`;
     refuse(
       ['kubernetes', 'version'],
-      `${kubernetes.version} does not run on Talos ${talos.version}; allowed: ${allowed}`,
+      `${kubernetes.version} is not supported by Talos ${talos.version}; allowed: ${allowed}`,
     );
   }
 }

@@ -1,7 +1,7 @@
-/** Says that something in the rack file is wrong, and what is allowed, at a path into it. */
+/** Reports a validation error at a path in the rack file. The message says what is wrong and what is allowed. */
 export type Refuse = (path: readonly (string | number)[], message: string) => void;
 
-/** A path into the rack file as an operator writes it: `machines[2].address`. */
+/** Formats a rack file path: `machines[2].address`. */
 export function renderPath(path: readonly PropertyKey[]): string {
   return path.reduce<string>(
     (text, key) => (typeof key === 'number' ? `${text}[${key}]` : `${text}${text === '' ? '' : '.'}${String(key)}`),

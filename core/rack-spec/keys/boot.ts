@@ -3,8 +3,8 @@ import { configPatches } from './config-patch.ts';
 import { addressRange, ipv4, linkName, port, subnet } from './text-forms.ts';
 
 const uki = z.strictObject({
-  amd64: z.string().min(1).optional().describe('For amd64 machines.'),
-  arm64: z.string().min(1).optional().describe('For arm64 machines.'),
+  amd64: z.string().min(1).optional().describe('UKI for amd64 machines.'),
+  arm64: z.string().min(1).optional().describe('UKI for arm64 machines.'),
 });
 
 const assets = z.strictObject({
@@ -12,28 +12,28 @@ const assets = z.strictObject({
     .array(z.enum(['amd64', 'arm64']))
     .min(1)
     .default(['amd64'])
-    .describe('What the machines are made of.'),
-  certificate: z.string().min(1).optional().describe('PEM of the certificate that UKIs must be signed with.'),
+    .describe('CPU architectures of the machines.'),
+  certificate: z.string().min(1).optional().describe('PEM certificate that UKIs must be signed with.'),
 });
 
 /**
- * How a machine boots where its firmware leaves a choice. What asks in another way gets no answer, so that the firmware goes
- * on to its next boot option.
+ * The boot method to use if the firmware supports several. Requests for other methods get no reply, so the firmware
+ * falls through to its next boot option.
  */
 const bootThrough = z.enum(['auto', 'uefi-http', 'uefi-tftp', 'ipxe']);
 
 /**
- * How an installed machine that asks the network gets to its disk: `exit` and `sanboot` are commands of iPXE, `not-found` is a
- * boot file that is not there.
+ * How an installed machine that tries to network-boot is sent to its disk. `exit` and `sanboot` are iPXE commands;
+ * `not-found` offers a boot file that does not exist.
  */
 const diskThrough = z.enum(['silence', 'not-found', 'exit', 'sanboot']);
 
 const describeThrough =
-  'auto: whatever the firmware asks for first; uefi-http, uefi-tftp or ipxe: only this way, and no answer to the others.';
+  'Boot method. auto: the first that the firmware requests. uefi-http, uefi-tftp or ipxe: only that method; other requests get no reply.';
 const describeDisk =
-  'How an installed machine that asks gets to its disk: silence; not-found: a boot file that is not there; exit or sanboot: by iPXE.';
+  'How an installed machine that tries to network-boot is sent to its disk. silence: no reply. not-found: a boot file that does not exist. exit or sanboot: that iPXE command.';
 
-/** What a machine or a class says of its boot. */
+/** Boot settings of a machine or class. */
 export const machineBoot = z
   .strictObject({
     through: bootThrough.optional().describe(describeThrough),
@@ -44,26 +44,28 @@ export const machineBoot = z
   });
 
 const relayedPool = z.strictObject({
-  subnet: subnet.describe('The network behind the relay.'),
-  addresses: addressRange.describe('First and last address that are handed out.'),
-  gateway: ipv4.optional().describe('Its router.'),
+  subnet: subnet.describe('Subnet behind the relay.'),
+  addresses: addressRange.describe('First and last address to lease.'),
+  gateway: ipv4.optional().describe('Default gateway of that subnet.'),
 });
 
-/** What machines boot before they are installed, and who gives them addresses meanwhile. */
+/** Network boot and DHCP settings for machines that are not installed yet. */
 export const bootSettings = z.strictObject({
   uki: uki.default({}).describe('Talos UKI per architecture, relative to the rack file.'),
-  assets: assets.optional().describe('Instead of uki: what rackwright assets pull has fetched and pinned.'),
+  assets: assets
+    .optional()
+    .describe('Alternative to uki: use the assets downloaded and pinned by rackwright assets pull.'),
   ipxe: z
     .string()
     .min(1)
     .optional()
-    .describe('Directory with iPXE for BIOS machines; those of this computer are found by themselves.'),
+    .describe('Directory with iPXE binaries for BIOS machines. Those installed on this host are found automatically.'),
   through: bootThrough.default('auto').describe(describeThrough),
   localDisk: diskThrough.default('silence').describe(describeDisk),
   maintenanceConfig: configPatches
     .default([])
-    .describe('Talos documents, none of them secret, that a machine of this file gets when it boots through iPXE.'),
-  /** Firmware asks the well-known ports; other ones are for a redirect in front of us. */
+    .describe('Talos config documents, without secrets, for machines in this file that boot through iPXE.'),
+  /** Firmware always uses the well-known ports. Other values are useful only behind a port redirect. */
   ports: z
     .strictObject({
       dhcp: port.default(67),
@@ -72,32 +74,32 @@ export const bootSettings = z.strictObject({
       http: port.default(8080),
     })
     .prefault({})
-    .describe('Ports that are listened on.'),
+    .describe('Ports to listen on.'),
   interfaces: z
     .array(linkName)
     .default([])
-    .describe('More interfaces of this computer on which boots are answered, such as VLANs.'),
+    .describe('Additional interfaces on this host to serve network boots on, such as VLANs.'),
   allowInterfaces: z
     .array(linkName)
     .default([])
-    .describe('Interfaces that are served although they are wireless or have the default route.'),
-  singleTftpPort: z.boolean().default(false).describe('TFTP from one port, for clients behind NAT.'),
+    .describe('Interfaces to serve even though they are wireless or carry the default route.'),
+  singleTftpPort: z.boolean().default(false).describe('Send all TFTP traffic from one port, for clients behind NAT.'),
   dhcp: z
     .enum(['proxy', 'firmware', 'full', 'off'])
     .default('proxy')
     .describe(
-      'proxy: another server gives addresses; firmware: we do, to machines while they boot; full: we do, to everybody; off: another server gives addresses and boot files.',
+      'DHCP mode. proxy: another server assigns addresses. firmware: Rackwright assigns them to booting machines only. full: Rackwright assigns them to all clients. off: another server provides addresses and boot files.',
     ),
   pool: addressRange
     .optional()
-    .describe('With dhcp full or firmware: addresses for machines that have none of their own here.'),
-  leaseMinutes: z.int().min(2).max(10_080).default(60).describe('How long an address is given.'),
-  besideOtherDhcp: z.boolean().default(false).describe('Serve addresses although another DHCP server answers.'),
-  relayedPools: z.array(relayedPool).default([]).describe('Networks behind DHCP relays.'),
+    .describe('With dhcp full or firmware: address pool for machines without an address in this file.'),
+  leaseMinutes: z.int().min(2).max(10_080).default(60).describe('DHCP lease duration in minutes.'),
+  besideOtherDhcp: z.boolean().default(false).describe('Assign addresses even if another DHCP server is detected.'),
+  relayedPools: z.array(relayedPool).default([]).describe('Address pools for subnets behind DHCP relays.'),
   relays: z
     .array(ipv4)
     .default([])
-    .describe('DHCP relays that are answered although their addresses are in no network of this file.'),
+    .describe('DHCP relays to answer even though their addresses are outside all subnets in this file.'),
 });
 
 export type BootSettings = z.output<typeof bootSettings>;

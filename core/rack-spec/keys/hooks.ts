@@ -3,22 +3,22 @@ import { dnsLabel } from './text-forms.ts';
 
 const webAddress = z
   .string()
-  .regex(/^https?:\/\/[^\s@]+$/, { error: 'must be an address such as https://ops.example/may-i' });
+  .regex(/^https?:\/\/[^\s@]+$/, { error: 'must be a URL such as https://ops.example/may-i' });
 
-/** Somebody else who is asked before or after machines are changed: see docs/hooks.md. */
+/** An external program or URL that is called before or after machines are changed; see docs/hooks.md. */
 export const hook = z
   .strictObject({
-    name: dnsLabel.describe('What it is called in plans; --override hook-NAME=REASON goes on against it.'),
+    name: dnsLabel.describe('Name shown in plans. Override the hook with --override hook-NAME=REASON.'),
     when: z
       .enum(['before-run', 'before-machine', 'after-machine', 'after-run'])
-      .describe('Around the run, or around each machine that it changes.'),
+      .describe('When to call the hook: before or after the run, or each machine that it changes.'),
     program: z
       .array(z.string().min(1))
       .min(1)
       .optional()
-      .describe('A program and its arguments, started in the folder of the rack file.'),
-    url: webAddress.optional().describe('An address that gets a POST instead.'),
-    minutes: z.number().positive().default(10).describe('For how long it may say that it is not ready yet.'),
+      .describe('Program and arguments, run in the directory of the rack file.'),
+    url: webAddress.optional().describe('URL to POST to, instead of running a program.'),
+    minutes: z.number().positive().default(10).describe('How many minutes the hook may report that it is not ready.'),
   })
   .refine(({ program, url }) => (program === undefined) !== (url === undefined), {
     error: 'must have either program or url',
@@ -26,18 +26,18 @@ export const hook = z
 
 export type Hook = z.output<typeof hook>;
 
-/** What `rackwright agent` does beside watching: see docs/agent.md. */
+/** Settings of `rackwright agent`; see docs/agent.md. */
 export const agentSettings = z.strictObject({
-  webhook: webAddress.describe('An address that gets a POST when a trouble begins, and when it is over.'),
+  webhook: webAddress.describe('URL that receives a POST when a problem starts and when it is resolved.'),
 });
 
-/** Whom a run asks to be quiet about what it does on purpose. */
+/** Alertmanager silences for the disruption that a run causes on purpose. */
 export const alertSettings = z.strictObject({
-  alertmanager: webAddress.describe('An Alertmanager, or what speaks its API v2.'),
+  alertmanager: webAddress.describe('URL of Alertmanager or a service compatible with its API v2.'),
   matchers: z
     .record(z.string().min(1), z.string())
     .refine((labels) => Object.keys(labels).length > 0, {
-      error: 'must name at least one label, or all alerts would be silent',
+      error: 'must name at least one label, otherwise all alerts would be silenced',
     })
-    .describe('Labels and their values: alerts that have all of them are silent while machines are changed.'),
+    .describe('Label matchers. Alerts that match all of them are silenced while machines are changed.'),
 });

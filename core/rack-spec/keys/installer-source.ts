@@ -1,8 +1,10 @@
 import { minorOf } from '../supported-versions.ts';
 
-/** The installer without extensions that Talos publishes itself. */
+/** The official Talos installer image, without extensions. */
 export const plainInstaller = 'ghcr.io/siderolabs/installer';
-/** It ended with 1.13 (release notes of Talos 1.14.0): since then only Image Factories have installers. */
+/**
+ * The image was discontinued after 1.13 (Talos 1.14.0 release notes). Later installers come only from an Image Factory.
+ */
 const minorsWithPlainInstaller: readonly string[] = ['v1.11', 'v1.12', 'v1.13'];
 
 export const isPlainInstallerPublished = (talosVersion: string): boolean =>
@@ -14,6 +16,6 @@ interface InstallerChoice {
   readonly schematic?: unknown;
 }
 
-/** Whether what these settings install comes from an Image Factory: by their schematic, or because nothing else is published. */
+/** Whether the installer comes from an Image Factory, because a schematic is set or no plain installer is published. */
 export const isFactoryInstaller = ({ version, installer, schematic }: InstallerChoice): boolean =>
   schematic !== undefined || (installer === undefined && !isPlainInstallerPublished(version));

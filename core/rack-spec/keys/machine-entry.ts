@@ -11,30 +11,30 @@ const role = z.enum(['controlplane', 'worker']);
 
 const failureDomain = z
   .strictObject({
-    rack: dnsLabel.optional().describe('Rack, room or row: what fails together. Becomes topology.kubernetes.io/zone.'),
-    pdu: dnsLabel.optional().describe('Power feed. Becomes the node label rackwright.dev/pdu.'),
+    rack: dnsLabel
+      .optional()
+      .describe('Rack, room or row that fails as a unit. Sets the node label topology.kubernetes.io/zone.'),
+    pdu: dnsLabel.optional().describe('Power feed. Sets the node label rackwright.dev/pdu.'),
   })
   .refine(({ rack, pdu }) => rack !== undefined || pdu !== undefined, { error: 'must name rack, pdu or both' });
 
-/** What a machine and its class may both say. */
+/** Keys that are valid on both a machine and a class. */
 const shared = {
   role: role.optional().describe('controlplane or worker.'),
-  disk: diskSelector
-    .optional()
-    .describe('The one disk that Talos is installed on; everything on it is lost. Has to fit exactly one disk.'),
+  disk: diskSelector.optional().describe('Install disk. Must match exactly one disk; all data on it is lost.'),
   storage: machineStorage
     .optional()
     .describe(
-      'Pools, which `rackwright storage apply` makes; an install never writes their disks. Bare selectors are the disks of the thin pool `data`.',
+      'Storage pools, created by `rackwright storage apply`. An install never writes to their disks. Bare selectors form the thin pool `data`.',
     ),
-  network: machineNetwork.optional().describe('Bond, VLANs, MTU and further links; DHCP.'),
-  failureDomain: failureDomain.optional().describe('What the machine shares with others that fail with it.'),
-  boot: machineBoot.optional().describe('How it boots, where that differs from the rack.'),
-  maintenanceConfig: configPatches.optional().describe('Beside those of boot.maintenanceConfig.'),
-  patches: configPatches.optional().describe('Patches of the Talos config.'),
+  network: machineNetwork.optional().describe('Bond, VLANs, MTU, additional links and DHCP.'),
+  failureDomain: failureDomain.optional().describe('Failure domain of the machine.'),
+  boot: machineBoot.optional().describe('Boot settings that override those of the rack.'),
+  maintenanceConfig: configPatches.optional().describe('Documents added to boot.maintenanceConfig.'),
+  patches: configPatches.optional().describe('Machine config patches.'),
 };
 
-/** What several machines have in common; with a selector, which machines those are. */
+/** Settings shared by several machines. With a selector, the class also selects those machines. */
 export const machineClass = z
   .strictObject({
     ...shared,
@@ -43,56 +43,58 @@ export const machineClass = z
       .min(1)
       .optional()
       .describe(
-        'Chooses machines that no entry of `machines` means: an expression in CEL over what was observed, such as ' +
+        'CEL expression over observed facts that selects machines not listed in `machines`, such as ' +
           'machine.memoryGB >= 256.0 && machine.disks.exists(d, d.transport == "nvme").',
       ),
-    count: z.int().min(1).max(5000).optional().describe('With a selector: how many machines it has to choose.'),
+    count: z.int().min(1).max(5000).optional().describe('With a selector: the number of machines to select.'),
     settleMinutes: z
       .int()
       .min(1)
       .max(120)
       .optional()
       .describe(
-        'With a selector: for how long no other machine may come up before it chooses; 10 when left out, which is what a ' +
-          'large server takes to start.',
+        'With a selector: minutes to wait after the last new machine appears before selecting. Defaults to 10, the ' +
+          'boot time of a large server.',
       ),
     addresses: addressRange
       .optional()
-      .describe('With a selector: the addresses that its machines get, such as 10.0.0.50-10.0.0.69.'),
+      .describe('With a selector: address range for the selected machines, such as 10.0.0.50-10.0.0.69.'),
   })
   .refine(({ selector, count }) => (selector === undefined) === (count === undefined), {
-    error: 'must have selector and count together, or neither',
+    error: 'must have both selector and count, or neither',
   })
   .refine(({ selector, settleMinutes }) => settleMinutes === undefined || selector !== undefined, {
-    error: 'has settleMinutes but no selector; only a class that chooses machines waits for others',
+    error: 'has settleMinutes but no selector; settleMinutes applies only to a class that selects machines',
   })
   .refine(({ selector, addresses }) => addresses === undefined || selector !== undefined, {
-    error: 'has addresses but no selector; machines of the rack file name their own',
+    error: 'has addresses but no selector; listed machines set their own address',
   });
 
 export const machineEntry = z
   .strictObject({
-    name: dnsLabel.describe('Host name and node name.'),
-    class: dnsLabel.optional().describe('A class of this file; what the machine says itself has precedence.'),
-    /** How the machine is recognised: at least one of the two. */
+    name: dnsLabel.describe('Hostname and node name.'),
+    class: dnsLabel.optional().describe('Name of a class in this file. Keys set on the machine take precedence.'),
+    /** At least one of `uuid` and `mac` is required to identify the machine. */
     uuid: uuid.optional().describe('SMBIOS UUID.'),
-    mac: mac.optional().describe('MAC address of any one of its physical network ports.'),
+    mac: mac.optional().describe('MAC address of any of its physical network ports.'),
     fingerprint: fingerprint
       .optional()
-      .describe('Of its certificate in maintenance mode, from its console; another one is not given its config.'),
-    address: ipv4.describe('The address that it has once it is installed.'),
-    bmc: managementController.optional().describe('The management controller of its board, which switches it.'),
+      .describe(
+        'Fingerprint of its maintenance-mode certificate, from its console. The config is not sent to any other certificate.',
+      ),
+    address: ipv4.describe('Address of the machine after the install.'),
+    bmc: managementController.optional().describe('BMC used for power control.'),
     unit: z
       .int()
       .min(1)
       .max(100)
       .optional()
-      .describe('The height unit of its rack that it begins at, counted from the floor. Only shown.'),
-    power: powerSwitch.optional().describe('What else switches it: for boards without a management controller.'),
+      .describe('Lowest rack unit that the machine occupies, counted from the floor. For display only.'),
+    power: powerSwitch.optional().describe('Power control for machines without a BMC.'),
     ...shared,
   })
   .refine((one) => one.uuid !== undefined || one.mac !== undefined, {
-    error: 'must have a uuid or a mac, or nobody can tell which machine it is',
+    error: 'must have a uuid or a mac to identify the machine',
   });
 
 export type Role = z.output<typeof role>;
@@ -100,7 +102,7 @@ export type ClassSpec = z.output<typeof machineClass>;
 export type MachineEntry = z.output<typeof machineEntry>;
 export type FailureDomain = z.output<typeof failureDomain>;
 
-/** The failure domain that replicas are spread over: the rack, or else the power feed. */
+/** The failure domain that replicas are spread over: the rack if set, otherwise the power feed. */
 export const zoneOf = ({
   failureDomain: domain,
 }: {

@@ -2,24 +2,24 @@ import { z } from 'zod';
 import { caSecret } from './flux-source.ts';
 import { addressRange, dnsLabel } from './text-forms.ts';
 
-const component = dnsLabel.describe('A component, as docs/platform.md lists them.');
+const component = dnsLabel.describe('A component listed in docs/platform.md.');
 
 export const pinnedDigests = z.record(z.string(), z.string().regex(/^sha256:[0-9a-f]{64}$/));
 
-/** The layers above Kubernetes. Which components there are is the catalog's to know: `rack/file` checks their names. */
+/** The layers above Kubernetes. The catalog defines the components, so `rack/file` validates their names. */
 export const platformSettings = z.strictObject({
   profile: z
     .enum(['full', 'distro', 'minimal', 'cozystack', 'none'])
     .describe(
-      'minimal: network, storage, certificates, load balancer. distro: the operators of databases and metrics, too. full: virtual machines, further clusters and buckets as well. cozystack: what the installer of Cozystack brings, in place of all that. none: nothing.',
+      'minimal: CNI, storage, certificates and load balancer. distro: adds database and metrics operators. full: adds virtual machines, tenant clusters and buckets. cozystack: whatever the Cozystack installer deploys, instead of the above. none: nothing.',
     ),
-  with: z.array(component).default([]).describe('Components beside those of the profile; what they need comes along.'),
-  without: z.array(component).default([]).describe('Components of the profile that are left out.'),
+  with: z.array(component).default([]).describe('Components to add to the profile. Their dependencies are included.'),
+  without: z.array(component).default([]).describe('Components to exclude from the profile.'),
   values: z
     .record(dnsLabel, z.union([z.string().min(1), z.record(z.string(), z.unknown())]))
     .default({})
     .describe(
-      'Helm values of your own by component, or a file with them, relative to the rack file. They win over ours.',
+      'Helm values per component, inline or as a file relative to the rack file. They override the built-in values.',
     ),
   serviceAddresses: z
     .array(addressRange)
@@ -27,30 +27,28 @@ export const platformSettings = z.strictObject({
     .describe('Addresses in network.subnet for Services of type LoadBalancer, such as 10.0.0.200-10.0.0.220.'),
   pins: z
     .strictObject({
-      file: z.string().min(1).describe('What `rackwright platform pin` writes, relative to the rack file.'),
-      digests: pinnedDigests
-        .default({})
-        .describe('Digests of your own, by reference. They win over those in the file.'),
+      file: z.string().min(1).describe('File written by `rackwright platform pin`, relative to the rack file.'),
+      digests: pinnedDigests.default({}).describe('Additional digests by reference. They override those in the file.'),
     })
     .optional()
-    .describe('Digests by which charts and images are fetched, in place of their tags.'),
+    .describe('Pin charts and images to digests instead of tags.'),
   source: z
     .strictObject({
       charts: z
         .string()
         .regex(/^oci:\/\/[^@]+[^/]$/, { error: 'must be a registry such as oci://registry.example/charts' })
-        .describe('Registry that holds all charts, as `rackwright platform images` names them.'),
+        .describe('Registry with all charts, under the names listed by `rackwright platform images`.'),
       manifests: z
         .string()
-        .regex(/^https?:\/\/[^@]+[^/]$/, { error: 'must be an address such as https://files.example/platform' })
+        .regex(/^https?:\/\/[^@]+[^/]$/, { error: 'must be a URL such as https://files.example/platform' })
         .optional()
-        .describe('Where the manifests lie that are no charts.'),
-      insecure: z.boolean().default(false).describe('The registry speaks HTTP without TLS.'),
-      secret: dnsLabel.optional().describe('Name of a Secret in flux-system with the credentials of the registry.'),
+        .describe('Base URL of the manifests that are not charts.'),
+      insecure: z.boolean().default(false).describe('Use plain HTTP for the registry.'),
+      secret: dnsLabel.optional().describe('Name of a Secret in flux-system with the registry credentials.'),
       caSecret,
     })
     .optional()
-    .describe('A mirror of charts and manifests; each is fetched from its own home when left out.'),
+    .describe('Mirror for charts and manifests. By default each is fetched from its upstream source.'),
 });
 
 export type PlatformSettings = z.output<typeof platformSettings>;

@@ -1,19 +1,21 @@
 import { z } from 'zod';
 import { ipv4, port } from './text-forms.ts';
 
-/** Who switches a machine on and off. Who may do so is never in the rack file: see rack/power. */
+/** The BMC of a machine. Its credentials are never in the rack file; see rack/power. */
 export const managementController = z.strictObject({
-  address: ipv4.describe('Where it answers.'),
-  through: z.enum(['redfish', 'ipmi']).default('redfish').describe('What it is spoken to in.'),
-  port: port.optional().describe('443 for Redfish and 623 for IPMI when left out.'),
+  address: ipv4.describe('IP address of the BMC.'),
+  through: z.enum(['redfish', 'ipmi']).default('redfish').describe('Protocol of the BMC.'),
+  port: port.optional().describe('Defaults to 443 for Redfish and 623 for IPMI.'),
   certificate: z
     .string()
     .regex(/^([0-9A-Fa-f]{2}:){31}[0-9A-Fa-f]{2}$/, {
-      error: 'must be a SHA-256 fingerprint as openssl prints it: 32 pairs of hex digits with colons',
+      error: 'must be a SHA-256 fingerprint as printed by openssl: 32 pairs of hex digits separated by colons',
     })
     .transform((text) => text.toUpperCase())
     .optional()
-    .describe('Of its TLS certificate, which nobody vouches for; it is told no password without it.'),
+    .describe(
+      'Fingerprint of the BMC TLS certificate. Required before a password is sent to a BMC whose certificate the system does not trust.',
+    ),
 });
 
 export const powerSwitch = z
@@ -22,8 +24,13 @@ export const powerSwitch = z
       .string()
       .min(1)
       .optional()
-      .describe('A program of yours, relative to the rack file: PROGRAM status|on|off|identify|network-boot MACHINE.'),
-    wakeOnLan: z.literal(true).optional().describe('A magic packet to its mac; that can only switch it on.'),
+      .describe(
+        'Custom program, relative to the rack file. Called as PROGRAM status|on|off|identify|network-boot MACHINE.',
+      ),
+    wakeOnLan: z
+      .literal(true)
+      .optional()
+      .describe('Send a Wake-on-LAN packet to its mac. This can only power the machine on.'),
   })
   .refine(({ program, wakeOnLan }) => (program === undefined) !== (wakeOnLan === undefined), {
     error: 'must have either program or wakeOnLan',

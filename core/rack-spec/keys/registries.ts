@@ -5,17 +5,19 @@ const mirror = z.strictObject({
     .array(
       z
         .string()
-        .regex(/^https?:\/\/[^/@\s]+(\/\S*)?$/, { error: 'must begin with https:// or http:// and hold no password' }),
+        .regex(/^https?:\/\/[^/@\s]+(\/\S*)?$/, {
+          error: 'must start with https:// or http:// and contain no password',
+        }),
     )
     .min(1)
-    .describe('Registries that are asked instead, in this order.'),
-  overridePath: z.boolean().optional().describe('The endpoint has a path of its own, which replaces /v2.'),
-  fallback: z.boolean().default(true).describe('Whether the registry itself is asked when no endpoint has it.'),
+    .describe('Mirror endpoints, tried in this order.'),
+  overridePath: z.boolean().optional().describe('Use the endpoint path as given instead of appending /v2.'),
+  fallback: z.boolean().default(true).describe('Fall back to the upstream registry if no mirror has the image.'),
 });
 
-/** Where the machines fetch images. */
+/** Where the machines pull images from. */
 export const registries = z.strictObject({
   mirrors: z
     .record(z.string().min(1), mirror)
-    .describe('By the registry that is replaced, such as docker.io, or * for all others.'),
+    .describe('Mirrors by upstream registry, such as docker.io, or * for all others.'),
 });

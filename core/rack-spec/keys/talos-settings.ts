@@ -3,25 +3,27 @@ import { isFactoryInstaller, plainInstaller } from './installer-source.ts';
 
 const texts = z.array(z.string().min(1)).optional();
 
-/** What an Image Factory builds into the images; the keys and their order are those of the factory. */
+/** An Image Factory schematic. The keys and their order match the factory's. */
 const schematic = z.strictObject({
   overlay: z
     .strictObject({
-      image: z.string().min(1).describe('Image of the overlay, such as siderolabs/sbc-raspberrypi.'),
-      name: z.string().min(1).describe('Name in the image, such as rpi_generic.'),
+      image: z.string().min(1).describe('Overlay image, such as siderolabs/sbc-raspberrypi.'),
+      name: z.string().min(1).describe('Overlay name within the image, such as rpi_generic.'),
       options: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
     })
     .optional()
-    .describe('For boards that need a boot loader of their own.'),
+    .describe('Overlay for boards that need their own boot loader.'),
   customization: z
     .strictObject({
-      extraKernelArgs: texts.describe('Kernel arguments; one that begins with - takes a default away.'),
+      extraKernelArgs: texts.describe('Extra kernel arguments. A leading - removes a default argument.'),
       meta: z
         .array(z.strictObject({ key: z.int().min(0).max(255), value: z.string() }))
         .optional()
-        .describe('First values of META keys.'),
+        .describe('Initial values of META keys.'),
       systemExtensions: z
-        .strictObject({ officialExtensions: texts.describe('Such as siderolabs/drbd; the order counts.') })
+        .strictObject({
+          officialExtensions: texts.describe('Extensions such as siderolabs/drbd. The order is significant.'),
+        })
         .optional(),
       bootloader: z.enum(['dual-boot', 'sd-boot', 'grub']).optional(),
       secureboot: z
@@ -37,32 +39,32 @@ export const talosSettings = z
     version: z
       .string()
       .regex(/^v\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/, { error: 'must be a release such as v1.13.9' })
-      .describe('The Talos release that is installed: v1.11 to v1.15.'),
+      .describe('Talos version to install: v1.11 to v1.15.'),
     installer: z
       .string()
       .min(1)
       .optional()
       .describe(
-        `Installer image without its tag; the tag is the version. When left out, ${plainInstaller} up to v1.13, and from v1.14 on the one without extensions of the factory.`,
+        `Installer image without a tag; the version is used as the tag. Defaults to ${plainInstaller} up to v1.13, and to the Image Factory installer without extensions from v1.14 on.`,
       ),
     factory: z
       .string()
       .min(1)
       .optional()
-      .describe('Host of the Image Factory, or of a registry that mirrors it; factory.talos.dev when left out.'),
+      .describe('Host of the Image Factory or of a registry that mirrors it. Defaults to factory.talos.dev.'),
     schematic: z
       .union([
         z
           .string()
-          .regex(/^[0-9a-f]{64}$/, { error: 'must be the id of a schematic, 64 hexadecimal digits, or its keys' }),
+          .regex(/^[0-9a-f]{64}$/, { error: 'must be a schematic id (64 hexadecimal digits) or an inline schematic' }),
         schematic,
       ])
       .optional()
-      .describe('What the Image Factory builds in, or its id: the installer is then the one of this schematic.'),
-    secureBoot: z.boolean().optional().describe('Use the Secure Boot variant of the installer; needs a schematic.'),
+      .describe('Image Factory schematic, inline or by id. It determines the installer image.'),
+    secureBoot: z.boolean().optional().describe('Use the Secure Boot variant of the installer. Requires a schematic.'),
   })
   .refine(({ installer, schematic: built }) => installer === undefined || built === undefined, {
-    error: 'has both installer and schematic; allowed: one of them, for a schematic says which installer it is',
+    error: 'has both installer and schematic; allowed: one of the two, because a schematic determines the installer',
     path: ['installer'],
   })
   .refine((talos) => talos.factory === undefined || isFactoryInstaller(talos), {
@@ -70,7 +72,7 @@ export const talosSettings = z
     path: ['factory'],
   })
   .refine((talos) => !talos.secureBoot || isFactoryInstaller(talos), {
-    error: 'needs a schematic: only an Image Factory has Secure Boot installers',
+    error: 'requires a schematic: only an Image Factory has Secure Boot installers',
     path: ['secureBoot'],
   });
 

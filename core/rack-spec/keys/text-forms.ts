@@ -3,7 +3,7 @@ import { isFingerprint } from '../../values/fingerprint.ts';
 import { parseIpv4, parseIpv4Subnet } from '../../values/ipv4.ts';
 import { parseMac } from '../../values/mac-address.ts';
 
-/** The forms of single values of the rack file, each with the sentence that says what is allowed. */
+/** Schemas for scalar values of the rack file, each with an error message that says what is allowed. */
 
 export const ipv4 = z
   .string()
@@ -13,14 +13,14 @@ export const subnet = z
   .string()
   .refine((text) => parseIpv4Subnet(text) !== undefined, { error: 'must be an IPv4 subnet such as 10.0.0.0/24' });
 
-/** An address together with its subnet. */
+/** An address with its prefix length. */
 export const interfaceAddress = z.string().refine((text) => parseIpv4Subnet(text) !== undefined, {
   error: 'must be an IPv4 address with its prefix length, such as 10.30.0.11/24',
 });
 
-/** First and last address, both included. */
+/** An inclusive range from the first to the last address. */
 export const addressRange = z.string().refine((text) => parseAddressRange(text) !== undefined, {
-  error: 'must be a range of IPv4 addresses such as 10.0.0.50-10.0.0.69, the first not above the last',
+  error: 'must be an ascending range of IPv4 addresses such as 10.0.0.50-10.0.0.69',
 });
 
 export const mac = z
@@ -36,7 +36,7 @@ export const uuid = z
 
 /** As in `TalosObservation`. */
 export const fingerprint = z.string().refine(isFingerprint, {
-  error: "must be the fingerprint on the machine's console: 44 characters, the last of them =",
+  error: "must be the fingerprint shown on the machine's console: 44 characters, ending in =",
 });
 
 export const dnsLabel = z.string().regex(/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/, {
@@ -49,12 +49,12 @@ export const imageReference = z.string().regex(/^[a-z0-9][\w.:/-]*(:[\w.-]+|@sha
 
 export const port = z.int().min(1).max(65535);
 
-/** Kernel names of network links hold at most 15 characters. */
+/** Kernel interface names have at most 15 characters. */
 export const linkName = z.string().regex(/^[A-Za-z0-9_.-]{1,15}$/, {
-  error: 'must be the name of a network link: letters, digits and _ . -, at most 15 characters',
+  error: 'must be a network interface name: letters, digits and _ . -, at most 15 characters',
 });
 
-/** The addresses of a range, as numbers; `undefined` when the text is none, or too long a one to be meant. */
+/** Parses an address range into numbers. Returns `undefined` if it is invalid or implausibly large. */
 export function parseAddressRange(text: string): { readonly first: number; readonly last: number } | undefined {
   const [from = '', to = '', ...rest] = text.split('-').map((part) => part.trim());
   const [first, last] = [parseIpv4(from), parseIpv4(to)];
