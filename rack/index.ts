@@ -1,4 +1,4 @@
-/** The rack room: what is known of one rack, and how a command works on it. */
+/** The rack package: what is known about one rack, and how a command connects to it. */
 
 export { type AccessFiles, accessFilesOf } from './access/access-files.ts';
 export { type CertificateReport, checkCertificates } from './access/check-certificates.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { defineFault } from '../../core/fault.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
-/** The files that open a cluster, beside its rack file. */
+/** Paths of a cluster's kubeconfig and talosconfig, next to its rack file. */
 export interface AccessFiles {
   readonly kubeconfig: string;
   readonly talosconfig: string;
@@ -15,7 +15,7 @@ export const accessFilesOf = ({ name }: Pick<RackSpec, 'name'>, directory: strin
 
 export const fileInTheWay = defineFault<{ path: string }>('installer/file-in-the-way', {
   kind: 'operator',
-  title: ({ path }) => `There is a file ${path} that is not of this cluster`,
-  state: () => 'It was not touched.',
-  remedy: ({ path }) => `Move ${path} away and run the same command again.`,
+  title: ({ path }) => `${path} already exists and does not belong to this cluster`,
+  state: () => 'The file was not changed.',
+  remedy: ({ path }) => `Move ${path} elsewhere and run the same command again.`,
 });

@@ -14,11 +14,11 @@ const ask = async (name: string) => {
 };
 
 describe('askAny', () => {
-  it('gives the first answer, whoever is down', async () => {
+  it('returns the first response even if some machines are down', async () => {
     expect(await askAny(['dead-1', 'cp-2', 'dead-3'], ask)).toBe('cp-2');
   });
 
-  it('is a reason to wait, and not a defect, when nobody answers or nobody is there', async () => {
+  it('throws an environment fault, not a bug, if no machine responds or the list is empty', async () => {
     await expect(askAny(['dead-1', 'dead-2'], ask)).rejects.toMatchObject({
       ...{ code: 'test/ask-any-silent', kind: 'environment', message: 'dead-1 does not answer' },
     });

@@ -35,32 +35,36 @@ const machine = (
 
 describe('askEtcd', () => {
   it.each<[string, Parameters<typeof machine>, object]>([
-    ['waits for its first member', ['Preparing'], { kind: 'waiting' }],
-    ['goes on with its data after a reboot', ['Preparing', ['', 'member']], { kind: 'unclear' }],
-    ['prepares where files may not be read', ['Preparing', fault('talos/forbidden', 'operator')], { kind: 'unclear' }],
+    ['is waiting for bootstrap', ['Preparing'], { kind: 'waiting' }],
+    ['is restarting with existing data', ['Preparing', ['', 'member']], { kind: 'unclear' }],
     [
-      'prepares where files are not known',
+      'is Preparing and listing files is forbidden',
+      ['Preparing', fault('talos/forbidden', 'operator')],
+      { kind: 'unclear' },
+    ],
+    [
+      'is Preparing and listing files is unsupported',
       ['Preparing', fault('talos/not-supported', 'operator')],
       { kind: 'unclear' },
     ],
-    ['prepares on a disk that fails', ['Preparing', fault('talos/failed', 'environment')], { kind: 'unclear' }],
-    ['prepares on data that cannot be looked at', ['Preparing', ['', 'member!I/O error']], { kind: 'unclear' }],
-    ['prepares on a directory that cannot be looked at', ['Preparing', ['.!I/O error']], { kind: 'unclear' }],
+    ['is Preparing on a failing disk', ['Preparing', fault('talos/failed', 'environment')], { kind: 'unclear' }],
+    ['is Preparing with unreadable data', ['Preparing', ['', 'member!I/O error']], { kind: 'unclear' }],
+    ['is Preparing with an unreadable directory', ['Preparing', ['.!I/O error']], { kind: 'unclear' }],
     [
-      'prepares before Talos has made its directory',
+      'is Preparing before Talos has created its directory',
       ['Preparing', fault('talos/failed', 'environment', 'lstat /var/lib/etcd: no such file or directory')],
       { kind: 'waiting' },
     ],
-    ['prepares before there is a directory', ['Preparing', fault('talos/not-found', 'operator')], { kind: 'waiting' }],
+    ['is Preparing with no directory', ['Preparing', fault('talos/not-found', 'operator')], { kind: 'waiting' }],
     ['is not started', [undefined], { kind: 'unclear' }],
     ['is starting', ['Starting'], { kind: 'unclear', reason: 'etcd is Starting' }],
     ['runs', ['Running', [''], ['cp-1']], { kind: 'member' }],
-    ['runs alone with itself', ['Running'], { kind: 'unclear' }],
-  ])('sees that etcd %s', async (_what, [state, paths, hostnames], view) => {
+    ['is Running and lists no members', ['Running'], { kind: 'unclear' }],
+  ])('detects that etcd %s', async (_what, [state, paths, hostnames], view) => {
     expect(await askEtcd(machine(state, paths, hostnames), signal)).toMatchObject(view);
   });
 
-  it('tells an etcd that was told to begin, and still fetches its image, from one that waits for that', async () => {
+  it('distinguishes a bootstrapped etcd that is still pulling its image from one waiting for bootstrap', async () => {
     const image = /^pulls registry\.k8s\.io\/etcd:v3\.6\.12; last error: .*connection reset by peer/;
     expect(await askEtcd(machine('Preparing', ['']), signal)).toEqual({
       kind: 'waiting',
@@ -72,11 +76,11 @@ describe('askEtcd', () => {
     const failed = machine('Failed', [''], [], ['Bootstrap requested', 'Failed to run pre stage: no image']);
     expect(await askEtcd(failed, signal)).toEqual({
       kind: 'waiting',
-      says: 'it failed: Failed to run pre stage: no image',
+      says: 'service failed: Failed to run pre stage: no image',
     });
   });
 
-  it('does not take a machine that fell silent for one without data', async () => {
+  it('does not treat an unreachable machine as having no data', async () => {
     const silent = machine('Preparing', fault('talos/unreachable', 'environment'));
     await expect(askEtcd(silent, signal)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
@@ -96,12 +100,12 @@ describe('askOwnEtcd', () => {
     );
   const silent = fault('talos/unreachable', 'environment');
 
-  it('is told by the member itself, also of a machine that is no control plane', async () => {
+  it('gets the membership from the machine itself, including from a worker', async () => {
     expect(await own(7n)).toEqual({ kind: 'member', id: 7n });
     expect(await own(fault('talos/not-supported', 'operator'))).toEqual({ kind: 'none' });
   });
 
-  it('takes an etcd that does not answer for a member that may be, unless it has no data', async () => {
+  it('treats an unreachable etcd as a possible member unless it has no data', async () => {
     expect(await own(silent, ['.', 'member'])).toEqual({ kind: 'unclear', reason: 'talos/unreachable' });
     expect(await own(silent, fault('talos/forbidden', 'operator'))).toMatchObject({ kind: 'unclear' });
     expect(await own(silent)).toEqual({ kind: 'none' });

@@ -1,15 +1,15 @@
 import { Fault } from '../../core/fault.ts';
 import { describePull, type TalosClient } from '../../talos/index.ts';
 
-/** What one control plane says of etcd. */
+/** The state of etcd on one control plane. */
 export type EtcdView =
   /**
-   * Its etcd has no data. `isTold`: it was told to begin, and does; telling it again would break off what it does for that. `says`:
-   * what keeps it, in words, or nothing.
+   * etcd has no data. `isTold`: bootstrap was requested and is in progress; requesting it again would abort that.
+   * `says`: what is delaying it, if known.
    */
   | { readonly kind: 'waiting'; readonly isTold?: boolean; readonly says?: string }
   | { readonly kind: 'member'; readonly members: readonly EtcdMember[] }
-  /** Neither is certain (yet). */
+  /** The state cannot be determined yet. */
   | { readonly kind: 'unclear'; readonly reason: string };
 
 export interface EtcdMember {
@@ -18,28 +18,29 @@ export interface EtcdMember {
 }
 
 /**
- * What one control plane says of etcd. It asks the machine's own member, not the cluster: who else may answer depends on
- * addresses that are not up yet. Talos shows the state Preparing while etcd waits to be bootstrapped or to join.
+ * Reads the state of etcd on one control plane. It queries only the local member, because reaching the others depends
+ * on addresses that may not be up yet. Talos reports Preparing while etcd waits to be bootstrapped or to join.
  */
 export async function askEtcd(
   client: Pick<TalosClient, 'services' | 'etcdMembers' | 'listFiles' | 'dmesg'>,
   signal: AbortSignal,
 ): Promise<EtcdView> {
   const etcd = (await client.services({ signal })).find((service) => service.id === 'etcd');
-  if (etcd === undefined) return { kind: 'unclear', reason: 'etcd is not started yet' };
+  if (etcd === undefined) return { kind: 'unclear', reason: 'etcd has not started yet' };
   if (etcd.state === 'Failed' && (await findEtcdData(client, signal)) === 'none') {
-    return { kind: 'waiting', says: `it failed: ${etcd.lastMessage}` };
+    return { kind: 'waiting', says: `service failed: ${etcd.lastMessage}` };
   }
   if (etcd.state === 'Preparing') {
-    // A member that comes back from a reboot prepares, too; its data tells it from one that waits for its first.
+    // A rebooting member is also Preparing. Its data distinguishes it from one that is waiting for bootstrap.
     const data = await findEtcdData(client, signal);
     if (data === 'none') {
       const says = await describePull(client, 'etcd', { signal });
       const isTold = etcd.messages.includes('Bootstrap requested');
       return { kind: 'waiting', isTold, ...(says === undefined ? {} : { says }) };
     }
-    const reason = data === 'some' ? 'to go on with the data that it has' : `and its data cannot be seen: ${data.why}`;
-    return { kind: 'unclear', reason: `etcd prepares ${reason}` };
+    const reason =
+      data === 'some' ? 'to restart with its existing data' : `and its data directory cannot be read: ${data.why}`;
+    return { kind: 'unclear', reason: `etcd is Preparing ${reason}` };
   }
   if (etcd.state !== 'Running')
     return {
@@ -47,18 +48,18 @@ export async function askEtcd(
       reason: `etcd is ${etcd.state}${etcd.lastMessage === '' ? '' : `: ${etcd.lastMessage}`}`,
     };
   const members = await client.etcdMembers({ signal, local: true });
-  if (members.length === 0) return { kind: 'unclear', reason: 'etcd runs and lists no members' };
+  if (members.length === 0) return { kind: 'unclear', reason: 'etcd is running but lists no members' };
   return { kind: 'member', members };
 }
 
-/** Which member of etcd a machine is, in its own words. */
+/** A machine's etcd membership, as reported by the machine itself. */
 export type OwnEtcd =
   | { readonly kind: 'member'; readonly id: bigint }
-  /** It is no control plane, or its etcd has no data. */
+  /** It is not a control plane, or its etcd has no data. */
   | { readonly kind: 'none' }
   | { readonly kind: 'unclear'; readonly reason: string };
 
-/** Asks the machine itself. Every Talos that is no control plane answers that it does not know the call. */
+/** Queries a machine for its etcd member id. Talos on a worker reports the call as unsupported. */
 export async function askOwnEtcd(
   client: Pick<TalosClient, 'etcdStatus' | 'listFiles'>,
   signal: AbortSignal,
@@ -77,9 +78,9 @@ export async function askOwnEtcd(
 }
 
 /**
- * What is in the data directory of etcd. Only a directory that is empty or not there is none: every Talos from 1.11 on lists
- * files once it has a config, so that an answer that says neither is no evidence. Talos reports a missing directory as the
- * text of its kernel, and without a status of its own.
+ * Checks whether the etcd data directory has contents. Only an empty or missing directory counts as `none`: Talos 1.11
+ * and later can always list files once configured, so any other response proves nothing. Talos reports a missing
+ * directory with the kernel's error text, not with a specific status code.
  */
 export async function findEtcdData(
   client: Pick<TalosClient, 'listFiles'>,

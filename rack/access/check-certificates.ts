@@ -19,15 +19,15 @@ export interface CertificateFinding extends ListedCertificate {
 }
 
 export interface CertificateReport {
-  /** The one that ends first at the top. */
+  /** Sorted by expiry, earliest first. */
   readonly certificates: readonly CertificateFinding[];
-  /** What cannot be read, and what would make machines refuse a file that is not out of date. */
+  /** Unreadable certificates, and anything other than expiry that would make the machines reject a client file. */
   readonly problems: readonly FaultView[];
 }
 
 /**
- * Every certificate with which this cluster is opened, and the days that it has left: those of the sealed secrets, and
- * of the talosconfig and the kubeconfig where they are there. Reads files only, so it tells when no machine answers.
+ * Lists the cluster's certificates with their remaining days: those in the encrypted secrets, and those in the
+ * talosconfig and kubeconfig if present. It reads only files, so it works when no machine is reachable.
  */
 export async function checkCertificates(
   {
@@ -63,7 +63,7 @@ const judge = (daysLeft: number, warnDays: number): CertificateFinding['verdict'
   return daysLeft <= warnDays ? 'ends-soon' : 'good';
 };
 
-/** Of the context in use, which is the one that a person's command would take. */
+/** Checks the current context, which is the one that talosctl would use. */
 function problemsOf(
   { context, contexts }: Talosconfig,
   authorities: AuthorityCertificates | undefined,

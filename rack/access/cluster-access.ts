@@ -7,39 +7,39 @@ import type { ClusterSecrets } from '../memory/sealed/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
 import { askEtcdCluster, type EtcdCluster } from './etcd-cluster.ts';
 
-/** Opens the cluster with the kubeconfig that an earlier step wrote. */
+/** Connects to the cluster with the kubeconfig that an earlier step wrote. */
 export type UseKube = <T>(use: (kube: KubeClient) => Promise<T>) => Promise<T>;
 
-/** The ways into a cluster that runs: the Talos API of each machine, etcd as its members describe it, and Kubernetes. */
+/** Clients for a running cluster: the Talos API of each machine, etcd status, and the Kubernetes API. */
 export interface ClusterAccess {
   readonly talos: <T>(entry: MachineSpec, use: (client: TalosClient) => Promise<T>) => Promise<T>;
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
-  /** The API server of one control plane, whoever has the shared address. */
+  /** Connects to the API server of one control plane, bypassing the VIP. */
   readonly kubeAt: <T>(entry: MachineSpec, use: (kube: KubeClient) => Promise<T>) => Promise<T>;
 }
 
 export const noCluster = defineFault<{ rack: string }>('installer/no-cluster', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `${rack} has no cluster yet that a machine could be added to or taken from`,
+  title: ({ rack }) => `No record of cluster ${rack} in the local state directory`,
   state: () => 'Nothing was started.',
-  remedy: () => 'Run rackwright up with the same rack file: it installs all of its machines.',
+  remedy: () => 'Run rackwright up with the same rack file to install all of its machines.',
 });
 
 const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {
   kind: 'environment',
-  title: ({ path }) => `${path} is not there yet`,
-  state: () => 'Nothing was asked of Kubernetes.',
+  title: ({ path }) => `kubeconfig ${path} does not exist yet`,
+  state: () => 'No request was sent to Kubernetes.',
   remedy: () =>
-    'Run the same command again: the file is written once etcd is bootstrapped. If it was lost, rackwright kubeconfig makes another.',
+    'Run the same command again: the file is written once etcd is bootstrapped. If it was lost, generate a new one with rackwright kubeconfig.',
 });
 
 export const noKeys = defineFault<{ path: string }>('installer/no-keys', {
   kind: 'environment',
-  title: ({ path }) => `The keys of the cluster are not in ${path} yet`,
+  title: ({ path }) => `Cluster secrets ${path} do not exist yet`,
   state: () => 'Nothing was sent to the machine.',
-  remedy: () => 'Run the same command again: they are minted by its first step.',
+  remedy: () => 'Run the same command again: its first step generates them.',
 });
 
 export function clusterAccess({

@@ -11,7 +11,7 @@ const never = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 const forever = new Promise<void>(() => undefined);
 
-/** Computers that share nothing but a cluster. */
+/** Hosts that share only a cluster. */
 function site() {
   const clock = new VirtualClock();
   const store = new KubeStore({ clock });
@@ -24,8 +24,8 @@ function site() {
   return { clock, claimOf, one: claimOf('one'), other: claimOf('other') };
 }
 
-describe('the claim to a cluster', () => {
-  it('is refused to the second computer while the first lives, and is free when that has ended', async () => {
+describe('cluster lock', () => {
+  it('is refused to a second host while the first holds it, and is free afterwards', async () => {
     const { clock, one, other } = site();
     await applyStep(one.step);
     expect(await one.step.check(never, signal)).toEqual({ kind: 'done' });
@@ -34,7 +34,7 @@ describe('the claim to a cluster', () => {
     await expect(other.step.check(never, signal)).rejects.toMatchObject({
       code: 'rack/cluster-claimed',
       exitCode: 5,
-      message: 'one is changing this cluster now',
+      message: 'The cluster is locked by one',
     });
     expect(await other.gate.check(undefined, signal)).toMatchObject({ kind: 'wait' });
     await one.release();
@@ -43,7 +43,7 @@ describe('the claim to a cluster', () => {
     await other.release();
   });
 
-  it('is taken over at once, with a word, from a process that has ended on the same computer, and from no other', async () => {
+  it('is taken over immediately, with a warning, only from an exited process on the same host', async () => {
     const { clock, claimOf } = site();
     const ended = new Set<string>();
     const told: string[] = [];
@@ -57,13 +57,13 @@ describe('the claim to a cluster', () => {
     expect(await next.step.check(never, signal)).toMatchObject({ kind: 'blocked' });
     ended.add('dead');
     await applyStep(next.step);
-    expect(told).toEqual([expect.stringMatching(/^the dead one ended without/)]);
+    expect(told).toEqual([expect.stringMatching(/^the dead one exited without/)]);
     expect(await dead.gate.check(undefined, signal)).toMatchObject({ kind: 'stop' });
-    // Else it renews for ever, in a time that takes none.
+    // Otherwise it renews forever, because the fake clock never waits.
     await Promise.all([dead.release(), next.release()]);
   });
 
-  it('goes to one of two that ask at the same time', async () => {
+  it('goes to exactly one of two concurrent requests', async () => {
     const { one, other } = site();
     await applyStep(one.step);
     await one.release();
@@ -74,7 +74,7 @@ describe('the claim to a cluster', () => {
     await other.release();
   });
 
-  it('is taken over from a run that was silent for long, and which takes nothing down when it had only slept', async () => {
+  it('is taken over after it expires, and then stops a previous holder that was only suspended', async () => {
     const { clock, claimOf, other } = site();
     const asleep = claimOf('asleep', {
       now: () => clock.now(),
@@ -87,7 +87,7 @@ describe('the claim to a cluster', () => {
     await applyStep(other.step);
     expect(await asleep.gate.check(undefined, signal)).toMatchObject({
       kind: 'stop',
-      fault: { code: 'rack/cluster-claimed', message: 'other is changing this cluster now' },
+      fault: { code: 'rack/cluster-claimed', message: 'The cluster is locked by other' },
     });
     await other.release();
   });

@@ -10,7 +10,7 @@ interface Lease extends KubeObject {
   readonly spec?: { readonly holderIdentity?: string; readonly renewTime?: string };
 }
 
-/** Of the Lease: the process that holds it, as `Processes` names it. */
+/** Lease annotation with the holder's process id, as returned by `Processes`. */
 const processKey = 'rackwright.dev/process';
 
 const place = {
@@ -20,32 +20,34 @@ const place = {
 } as const;
 
 const renewEvery: Millis = seconds(10);
-/** Who has not renewed his claim for so long, while Kubernetes answered, works no more. */
+/** A Lease that is not renewed for this long, while the API is reachable, has expired. */
 const silentSpan: Millis = seconds(40);
 const releaseWithin: Millis = seconds(3);
 
 const clusterClaimed = defineFault<{ by: string }>('rack/cluster-claimed', {
   kind: 'operator',
   exitCode: 5,
-  title: ({ by }) => `${by} is changing this cluster now`,
-  state: () => 'Nothing was started: two at once could take down two machines that may not be missing together.',
-  remedy: () => 'Wait until that run has ended, then run the same command again.',
+  title: ({ by }) => `The cluster is locked by ${by}`,
+  state: () =>
+    'Nothing was started: concurrent runs could take down two machines that must not be down at the same time.',
+  remedy: () => 'Wait for that run to finish, then run the same command again.',
 });
 
-/** The right to take machines of a cluster down, which one run has at a time, on whatever computer. */
+/** The cluster lock: the right to take machines down, held by one run at a time across all hosts. */
 export interface ClusterClaim {
-  /** Before everything else that changes the cluster. */
+  /** Acquires the lock. It must precede every step that changes the cluster. */
   readonly step: Step;
-  /** Right before a machine goes down: a computer that slept may have lost its claim. */
+  /** Verifies the lock right before a machine goes down, because a suspended host may have lost it. */
   readonly gate: Gate;
-  /** Gives it back; never rejects. */
+  /** Releases the lock. Never rejects. */
   release(): Promise<void>;
 }
 
 /**
- * The claim is a Lease in the cluster itself, since two operators with the keys of one cluster share nothing else. It is taken and renewed
- * only from the version that was read (`metadata.resourceVersion`), so of two at the same time one has it. Times of different computers are not
- * compared: who is silent is found out by watching, unless he is seen to have ended on this very computer.
+ * Implements the lock as a Lease, as in Kubernetes leader election, because two operators share nothing but the
+ * cluster. Writes are conditional on `metadata.resourceVersion`, so only one of two concurrent requests wins. Clocks of
+ * different hosts are never compared: expiry is detected by watching for renewals, unless the holder is a process on
+ * this host that has exited.
  */
 export function clusterClaim({
   kube,
@@ -56,22 +58,22 @@ export function clusterClaim({
 }: {
   readonly kube: UseKube;
   readonly clock: Clock;
-  /** Who this is, for people; no other run may have the same. */
+  /** Human-readable holder identity. It must be unique to this run. */
   readonly own: string;
   readonly processes?: Processes | undefined;
-  /** Told whose claim is taken over. */
+  /** Called with a warning when the lock is taken over from another holder. */
   readonly tell?: (reason: string) => void;
 }): ClusterClaim {
   const ended = new AbortController();
   let renewing: Promise<void> | undefined;
-  /** The claim of somebody else, and since when it is not renewed. */
+  /** The other holder's last renewal, and when this run first saw it. */
   let other: { readonly renewed: string | undefined; readonly since: Millis } | undefined;
 
   const read = (signal?: AbortSignal): Promise<Lease | undefined> =>
     kube((client) =>
       client.get(place.apiVersion, place.kind, place.metadata.name, place.metadata.namespace, signal),
     ).catch((thrown: unknown) => {
-      // Who could not renew it either is not silent.
+      // The holder could not renew during an API outage either, so restart the expiry timer.
       other = undefined;
       throw thrown;
     });
@@ -88,7 +90,7 @@ export function clusterClaim({
       spec: {
         holderIdentity: own,
         leaseDurationSeconds: silentSpan / 1000,
-        // Kubernetes takes microseconds and nothing else here.
+        // Kubernetes requires microsecond precision here.
         renewTime: clock.now().toISOString().replace('Z', '000Z'),
       },
     };
@@ -108,39 +110,39 @@ export function clusterClaim({
   return {
     step: defineStep<Lease | undefined>({
       id: 'claim-cluster',
-      title: 'Nobody else changes this cluster',
+      title: 'Acquire cluster lock (Lease in kube-system)',
       after: [],
       timeout: minutes(5),
       async check(_past, signal) {
         const lease = await read(signal);
         const { holderIdentity: by, renewTime: renewed } = lease?.spec ?? {};
         if (by === own) return done;
-        if (lease === undefined || by === undefined) return todo('nobody does', { found: lease });
-        if (await hasEnded(lease)) return todo(`${by} has ended`, { found: lease });
+        if (lease === undefined || by === undefined) return todo('the lock is free', { found: lease });
+        if (await hasEnded(lease)) return todo(`lock holder ${by} has exited`, { found: lease });
         if (other !== undefined && other.renewed !== renewed) throw clusterClaimed({ by });
         other ??= { renewed, since: clock.monotonic() };
-        if (clock.monotonic() - other.since >= silentSpan) return todo(`${by} is silent`, { found: lease });
-        return blocked(`${by} has changed it; looking whether that run still lives`);
+        if (clock.monotonic() - other.since >= silentSpan)
+          return todo(`the Lease held by ${by} has expired`, { found: lease });
+        return blocked(`locked by ${by}; waiting for the Lease to be renewed or to expire`);
       },
       async apply(found, signal) {
         await write(found, await claim(), signal);
         const { holderIdentity: by } = found?.spec ?? {};
-        if (by !== undefined)
-          tell(`${by} ended without giving back its claim to this cluster: this run has taken it over.`);
+        if (by !== undefined) tell(`${by} exited without releasing the cluster lock; this run has taken it over.`);
         renewing ??= renew();
       },
     }),
     gate: {
       id: 'cluster-claim',
-      title: 'Nobody else changes this cluster',
-      hint: 'Ask whoever is named. The claim of a run that was killed ends by itself.',
+      title: 'No other run holds the cluster lock',
+      hint: 'Contact the named holder. The lock of a killed run expires on its own.',
       isFinal: true,
       async check(_found, signal) {
         const by = (await read(signal))?.spec?.holderIdentity;
         if (by === own) return pass;
-        // A dry run claims nothing.
-        if (renewing === undefined) return by === undefined ? pass : wait(`${by} changes this cluster`);
-        return stop(clusterClaimed({ by: by ?? 'Somebody else' }));
+        // A dry run does not acquire the lock.
+        if (renewing === undefined) return by === undefined ? pass : wait(`the cluster is locked by ${by}`);
+        return stop(clusterClaimed({ by: by ?? 'another run' }));
       },
     },
     async release() {

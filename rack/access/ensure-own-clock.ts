@@ -4,13 +4,16 @@ import type { HostClock } from '../../core/ports.ts';
 const clockUnset = defineFault('installer/own-clock-unset', {
   kind: 'operator',
   exitCode: 3,
-  title: () => 'No certificate was minted: the clock of this computer is not synchronised',
+  title: () => 'No certificate was issued: the clock of this host is not synchronized',
   state: () => 'Nothing was written.',
   remedy: () =>
-    'Let chrony or systemd-timesyncd set it. If you have compared it with another clock, give --despite-clock: by a wrong one the certificate is not good yet, or ends too early.',
+    'Synchronize it with chrony or systemd-timesyncd, or pass --despite-clock if you have verified the time. With a wrong clock, the certificate is not yet valid or expires early.',
 });
 
-/** Before a certificate is minted offline, where nobody but the system can be asked for the time. Fault `installer/own-clock-unset`. */
+/**
+ * Checks the system clock before a certificate is issued offline, with no other time source. Fault:
+ * `installer/own-clock-unset`.
+ */
 export async function ensureOwnClock(host: HostClock): Promise<void> {
   if ((await host.isClockSynchronized()) === false) throw clockUnset({});
 }

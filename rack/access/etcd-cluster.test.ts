@@ -23,19 +23,19 @@ const entries = (some: readonly string[]) =>
     }),
   );
 
-/** `cp-2` is member 2; a mark of exclamation makes another member of the same name. */
+/** `cp-2` is member 2. An exclamation mark denotes a second member with the same name. */
 const idOf = (name: string) => BigInt(name.replace(/\D/g, '')) + (name.includes('!') ? 100n : 0n);
 
 interface Node {
-  /** The id that it gives itself. */
+  /** The member id that it reports. */
   readonly id?: bigint;
-  /** Names of the members that it sees; a question mark for a learner. */
+  /** Names in its member list. A question mark denotes a learner. */
   readonly sees?: readonly string[];
   readonly isSilent?: boolean;
   readonly leader?: bigint;
   readonly errors?: readonly string[];
   readonly alarm?: string;
-  /** It has no majority: what needs one is not answered. */
+  /** It has lost quorum, so calls that need quorum fail. */
   readonly isAlone?: boolean;
 }
 const silent = new Fault({
@@ -77,7 +77,7 @@ const asking =
   };
 
 describe('askEtcdCluster', () => {
-  it('finds nothing wrong with members that answer, agree, have a leader and vote', async () => {
+  it('reports no problems when all members respond, agree, vote and have a leader', async () => {
     const cluster = await askEtcdCluster(entries(names), asking({}), signal);
     expect(cluster.problems).toEqual([]);
     expect(cluster.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
@@ -86,33 +86,33 @@ describe('askEtcdCluster', () => {
   });
 
   it.each<[string, Record<string, Node>, RegExp]>([
-    ['one is silent', { 'cp-2': { isSilent: true } }, /did not answer/],
-    ['one knows no leader', { 'cp-2': { leader: 0n } }, /etcd on cp-2 knows no leader/],
+    ['one is unreachable', { 'cp-2': { isSilent: true } }, /did not answer/],
+    ['one has no leader', { 'cp-2': { leader: 0n } }, /etcd on cp-2 has no leader/],
     ['one reports an error', { 'cp-2': { errors: ['etcdserver: no space'] } }, /cp-2 reports etcdserver: no space/],
-    ['one raises an alarm', { 'cp-2': { alarm: 'NOSPACE' } }, /cp-2 raises the alarm NOSPACE/],
+    ['one has an alarm', { 'cp-2': { alarm: 'NOSPACE' } }, /cp-2 has an active NOSPACE alarm/],
     [
       'one is a learner',
       Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2', 'cp-3?'] }])),
       /cp-3 is still a learner/,
     ],
-    ['they do not agree', { 'cp-3': { sees: ['cp-1', 'cp-3'] } }, /do not agree/],
+    ['the member lists differ', { 'cp-3': { sees: ['cp-1', 'cp-3'] } }, /disagree on the member list/],
     [
-      'a stranger votes',
+      'an unknown member votes',
       Object.fromEntries(names.map((name) => [name, { sees: [...names, 'old-9'] }])),
-      /old-9 is no control plane/,
+      /old-9 is not a control plane/,
     ],
-  ])('says what is wrong when %s', async (_what, nodes, problem) => {
+  ])('reports the problem when %s', async (_what, nodes, problem) => {
     const { problems } = await askEtcdCluster(entries(names), asking(nodes), signal);
     expect(problems.join('; ')).toMatch(problem);
   });
 
-  it('does not hold it against etcd that a control plane that is no member does not answer', async () => {
+  it('ignores an unreachable control plane that is not a member', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2'] }]));
     const { problems } = await askEtcdCluster(entries(names), asking({ ...nodes, 'cp-3': { isSilent: true } }), signal);
     expect(problems).toEqual([]);
   });
 
-  it('tells a living member from a dead one of the same name by its id', async () => {
+  it('distinguishes a live member from a dead one with the same name by id', async () => {
     const sees = ['cp-1!', ...names];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
     const { members, problems } = await askEtcdCluster(entries(names), asking(nodes), signal);
@@ -122,17 +122,17 @@ describe('askEtcdCluster', () => {
       [2n, true],
       [3n, true],
     ]);
-    expect(problems).toEqual(['cp-1 is a member twice, and only one of them answers']);
+    expect(problems).toEqual(['cp-1 has two etcd members, and only one responds']);
   });
 
-  it('doubts who is a member where machines call themselves something else in etcd', async () => {
+  it('treats membership as uncertain when etcd names differ from machine names', async () => {
     const sees = ['talos-1', 'talos-2', 'talos-3'];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
     const { doubts } = await askEtcdCluster(entries(names), asking(nodes), signal);
-    expect(doubts[0]).toBe('cp-1 calls itself talos-1 in etcd, which is no control plane of the rack file');
+    expect(doubts[0]).toBe('cp-1 is named talos-1 in etcd, which is not a control plane in the rack file');
   });
 
-  it('asks a control plane that has joined meanwhile, too, and takes it for no stranger', async () => {
+  it('also queries a control plane that has joined since, and recognises it', async () => {
     const some = entries(['cp-1', 'cp-2']);
     const well = await askEtcdCluster(some, asking({}), signal, entries(names));
     expect(well.problems).toEqual([]);
@@ -141,7 +141,7 @@ describe('askEtcdCluster', () => {
     expect(ill.problems).toEqual(['10.0.0.9 did not answer']);
   });
 
-  it('knows a member that has not started, and so has no name, by its address', async () => {
+  it('identifies an unstarted, unnamed member by its address', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2', '+3?'] }]));
     const { members, doubts } = await askEtcdCluster(
       entries(names),
@@ -152,34 +152,34 @@ describe('askEtcdCluster', () => {
     expect(doubts).toEqual([]);
   });
 
-  it('says of a learner that nobody knows that it has no name, and lets nobody go meanwhile', async () => {
+  it('reports an unknown learner as unnamed and blocks removals', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: [...names, '+9?'] }]));
     const found = await askEtcdCluster(entries(names), asking(nodes), signal);
-    expect(found.problems).toContain('a member without a name is still a learner');
-    expect(reasonNotToRemove(found, 3n)).toBe('a member without a name is no control plane of the rack file');
+    expect(found.problems).toContain('an unnamed member is still a learner');
+    expect(reasonNotToRemove(found, 3n)).toBe('an unnamed member is not a control plane in the rack file');
   });
 
-  it('hears from a member without a majority who is one, and takes it for unwell', async () => {
+  it('takes the member list from a member without quorum and marks it unhealthy', async () => {
     const others = { 'cp-2': { isSilent: true }, 'cp-3': { isSilent: true } };
     const found = await askEtcdCluster(entries(names), asking({ 'cp-1': { isAlone: true }, ...others }), signal);
     expect(found.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
       names.map((name) => [name, false]),
     );
-    expect(found.problems[0]).toMatch(/etcd on cp-1 does not answer what needs a majority/);
+    expect(found.problems[0]).toMatch(/etcd on cp-1 fails requests that need quorum/);
     expect(reasonNotToForget(found, 2n)).toMatch(/only 0 of 3 members are healthy/);
   });
 
-  it('knows that a majority is away where a member says only that it has no leader', async () => {
+  it('reports lost quorum when a member only responds that it has no leader', async () => {
     const noLeader = talosFailed({ at: '10.99.0.11:50000', call: 'EtcdMemberList', reason: 'etcdserver: no leader' });
     const found = await askEtcdCluster(entries(['cp-1']), () => Promise.reject(noLeader), signal);
     expect(found).toMatchObject({
       members: [],
       isLeaderless: true,
-      problems: ['etcd on cp-1 has no leader: a majority of its members is away'],
+      problems: ['etcd on cp-1 has no leader: quorum is lost'],
     });
   });
 
-  it('has no members when nobody answers', async () => {
+  it('has no members when no control plane responds', async () => {
     const all = Object.fromEntries(names.map((name) => [name, { isSilent: true }]));
     expect(await askEtcdCluster(entries(names), asking(all), signal)).toMatchObject({ members: [] });
   });
@@ -204,31 +204,31 @@ describe('reasonNotToRemove', () => {
     ['a healthy one of three while another is dead', cluster('up', 'up', 'dead'), 'cp-1', /only 1 would be healthy/],
     ['a healthy one of five while one is dead', cluster('up', 'up', 'up', 'up', 'dead'), 'cp-1', undefined],
     ['a healthy one of five while two are dead', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-1', /only 2 would be/],
-    ['any while the majority is gone', cluster('up', 'dead', 'dead'), 'cp-3', /only 1 of 3 members are healthy/],
+    ['any member while quorum is lost', cluster('up', 'dead', 'dead'), 'cp-3', /only 1 of 3 members are healthy/],
     ['the only one', cluster('up'), 'cp-1', /last member/],
     ['one of two', cluster('up', 'up'), 'cp-2', undefined],
-    ['the dead one of two', cluster('up', 'dead'), 'cp-2', /have to agree/],
-    ['one while another joins', cluster('up', 'up', 'learner'), 'cp-1', /cp-3 is still joining/],
-    ['the one that joins', cluster('up', 'up', 'learner'), 'cp-3', undefined],
-  ])('judges taking away %s', (_what, before, name, reason) => {
+    ['the dead one of two', cluster('up', 'dead'), 'cp-2', /quorum is 2/],
+    ['one while another is joining', cluster('up', 'up', 'learner'), 'cp-1', /cp-3 is still joining/],
+    ['the joining one', cluster('up', 'up', 'learner'), 'cp-3', undefined],
+  ])('evaluates removing %s', (_what, before, name, reason) => {
     const found = reasonNotToRemove(before, idOf(name));
     if (reason === undefined) expect(found).toBeUndefined();
     else expect(found).toMatch(reason);
   });
 
-  it('counts a dead member that has the name of a living one', () => {
+  it('counts a dead member with the same name as a live one', () => {
     const double = { ...cluster('up', 'dead', 'up') };
     const members = double.members.map((member) => (member.id === 2n ? { ...member, hostname: 'cp-1' } : member));
     expect(reasonNotToRemove({ ...double, members }, 3n)).toMatch(/only 1 would be healthy/);
   });
 
-  it('lets nobody go while it is in doubt who is a member', () => {
-    expect(reasonNotToRemove({ ...cluster('up', 'up', 'up'), doubts: ['they do not agree'] }, 1n)).toBe(
-      'they do not agree',
+  it('blocks all removals while membership is uncertain', () => {
+    expect(reasonNotToRemove({ ...cluster('up', 'up', 'up'), doubts: ['the member lists differ'] }, 1n)).toBe(
+      'the member lists differ',
     );
   });
 
-  it('never lets a removal go that cannot be agreed on, or that leaves the others without a majority', () => {
+  it('never allows a removal that lacks quorum or would break it', () => {
     const states = fc.array(fc.constantFrom('up', 'dead', 'learner'), { minLength: 1, maxLength: 9 });
     const property = fc.property(states, fc.nat({ max: 8 }), (all, pick) => {
       const before = cluster(...all);
@@ -248,23 +248,23 @@ describe('reasonNotToForget', () => {
   it.each<[string, EtcdCluster, string, RegExp | undefined]>([
     ['the dead one of three', cluster('up', 'up', 'dead'), 'cp-3', undefined],
     ['the dead one of five', cluster('up', 'up', 'up', 'up', 'dead'), 'cp-5', undefined],
-    ['one of two dead ones of five', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-5', /^cp-4 is not healthy either$/],
-    ['the dead one of two', cluster('up', 'dead'), 'cp-2', /have to agree/],
+    ['one of two dead ones of five', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-5', /^cp-4 is also unhealthy$/],
+    ['the dead one of two', cluster('up', 'dead'), 'cp-2', /quorum is 2/],
     ['the only one', cluster('dead'), 'cp-1', /last member/],
-    ['a dead one while another joins', cluster('up', 'up', 'dead', 'learner'), 'cp-3', /cp-4 is still joining/],
-  ])('judges taking away %s', (_what, before, name, reason) => {
+    ['a dead one while another is joining', cluster('up', 'up', 'dead', 'learner'), 'cp-3', /cp-4 is still joining/],
+  ])('evaluates removing %s', (_what, before, name, reason) => {
     const found = reasonNotToForget(before, idOf(name));
     if (reason === undefined) expect(found).toBeUndefined();
     else expect(found).toMatch(reason);
   });
 
-  it('lets the second member of the same dead machine go', () => {
+  it('allows removing the second member of the same dead machine', () => {
     const double = cluster('up', 'up', 'up', 'up', 'dead', 'dead');
     const members = double.members.map((member) => (member.id === 6n ? { ...member, hostname: 'cp-5' } : member));
     expect(reasonNotToForget({ ...double, members }, 5n)).toBeUndefined();
   });
 
-  it('never removes while another is unwell, nor where reasonNotToRemove would not', () => {
+  it('never allows a removal while another member is unhealthy or reasonNotToRemove objects', () => {
     const states = fc.array(fc.constantFrom('up', 'dead', 'learner'), { minLength: 1, maxLength: 9 });
     const property = fc.property(states, fc.nat({ max: 8 }), (all, pick) => {
       const before = cluster(...all);

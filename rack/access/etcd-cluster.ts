@@ -1,26 +1,27 @@
 import { faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../core/values/plural.ts';
 import type { TalosClient } from '../../talos/index.ts';
 
-/** etcd as its members describe it together. */
+/** The state of etcd, combined from the reports of its members. */
 export interface EtcdCluster {
   readonly members: readonly EtcdClusterMember[];
-  /** What is not as it should be, in words; empty when all is well. */
+  /** Problem descriptions; empty if etcd is healthy. */
   readonly problems: readonly string[];
-  /** Those of the problems that leave open who is a member: nobody may be taken away while there are any. */
+  /** The problems that make membership uncertain. No member may be removed while there are any. */
   readonly doubts: readonly string[];
-  /** A member answers that there is no leader: the majority is away, and nothing can be changed. */
+  /** A member reports that there is no leader: quorum is lost and nothing can be changed. */
   readonly isLeaderless?: boolean;
 }
 
 export interface EtcdClusterMember {
   readonly id: bigint;
-  /** Its name in the rack file as far as it can be told, else what it calls itself. */
+  /** Its name in the rack file if it can be matched, otherwise its etcd name. */
   readonly hostname: string;
   readonly isLearner: boolean;
-  /** The member with this id answers, knows its leader and reports no error. */
+  /** The member with this id responds, has a leader and reports no error. */
   readonly isHealthy: boolean;
-  /** The machine says itself that it is this member. */
+  /** The machine itself confirmed that it is this member. */
   readonly isTold: boolean;
 }
 
@@ -28,9 +29,9 @@ export type AskTalos = <T>(entry: MachineSpec, use: (client: EtcdClient) => Prom
 type EtcdClient = Pick<TalosClient, 'etcdMembers' | 'etcdStatus' | 'etcdAlarms'>;
 
 /**
- * Asks control planes, each at its own address, what they say of the cluster; they have to agree. Who is healthy is told by the
- * member's id: a name may be that of a dead member and of a living one. Of `known`, all control planes of the rack file, those
- * are asked too that are listed as members.
+ * Queries each control plane directly for the etcd state and checks that they agree. Health is matched by member id,
+ * because a dead and a live member can share a name. `known` lists all control planes in the rack file; those that
+ * appear as members are queried too.
  */
 export async function askEtcdCluster(
   controlPlanes: readonly MachineSpec[],
@@ -45,7 +46,7 @@ export async function askEtcdCluster(
   return describe([...views, ...(await askAll(others, talos, signal))], known);
 }
 
-/** The same without asking one that is known to be unwell: it counts as not healthy, and that is no further problem. */
+/** Like `askEtcdCluster`, but skips a machine known to be down. It counts as unhealthy without adding a problem. */
 export async function askEtcdWithout(
   name: string,
   controlPlanes: readonly MachineSpec[],
@@ -70,35 +71,33 @@ const askAll = (entries: readonly MachineSpec[], talos: AskTalos, signal: AbortS
     entries.map((entry) =>
       talos(entry, async (client): Promise<View> => {
         const members = await client.etcdMembers({ signal, local: true });
-        // Without a majority a member still says who is one, and what needs the others is not answered.
+        // Without quorum a member still returns the member list, but calls that need its peers fail.
         const [status, alarms] = await Promise.all([
           client.etcdStatus({ signal }).catch(faultFrom),
           client.etcdAlarms({ signal }).catch(faultFrom),
         ]);
         const problems = [
-          ...('message' in status ? [`says nothing of itself: ${status.message}`] : problemsOf(status)),
+          ...('message' in status ? [`does not report its status: ${status.message}`] : problemsOf(status)),
           ...('message' in alarms
-            ? [`does not answer what needs a majority: ${alarms.message}`]
-            : alarms.filter(({ alarm }) => alarm !== 'NONE').map(({ alarm }) => `raises the alarm ${alarm}`)),
+            ? [`fails requests that need quorum: ${alarms.message}`]
+            : alarms.filter(({ alarm }) => alarm !== 'NONE').map(({ alarm }) => `has an active ${alarm} alarm`)),
         ].map((problem) => `etcd on ${entry.name} ${problem}`);
         return { entry, members, problems, ...('message' in status ? {} : { id: status.memberId }) };
       }).catch((thrown: unknown) => {
         const { message } = faultFrom(thrown);
-        // Who is a member is told by nobody then, not even of itself.
+        // Without a leader, a member does not even return its local member list.
         const isLeaderless = /etcdserver: no leader/.test(message);
-        const problem = isLeaderless
-          ? `etcd on ${entry.name} has no leader: a majority of its members is away`
-          : message;
+        const problem = isLeaderless ? `etcd on ${entry.name} has no leader: quorum is lost` : message;
         return { entry, members: undefined, problems: [problem], isLeaderless };
       }),
     ),
   );
 
-/** Of a member that has not started yet, at an address of no machine. */
-const nameless = 'a member without a name';
+/** Label for an unstarted member whose address matches no machine. */
+const nameless = 'an unnamed member';
 
 const problemsOf = ({ leader, errors }: Awaited<ReturnType<EtcdClient['etcdStatus']>>): readonly string[] => [
-  ...(leader === undefined ? ['knows no leader'] : []),
+  ...(leader === undefined ? ['has no leader'] : []),
   ...errors.map((error) => `reports ${error}`),
 ];
 
@@ -118,15 +117,15 @@ function describe(views: readonly View[], known: readonly MachineSpec[]): EtcdCl
     (viewOf(member)?.entry.name ?? known.find((entry) => mayBe(member, entry))?.name ?? member.hostname) || nameless;
   const isMember = ({ id, entry }: View) => first.some((one) => (id === undefined ? mayBe(one, entry) : one.id === id));
   const doubts = [
-    ...(others.every((one) => listOf(one) === listOf(first)) ? [] : ['its members do not agree on who is a member']),
+    ...(others.every((one) => listOf(one) === listOf(first)) ? [] : ['etcd members disagree on the member list']),
     ...first.flatMap((member) => {
       const { hostname } = member;
       const told = viewOf(member)?.entry.name;
       if (told !== undefined && hostname !== '' && hostname !== told) {
-        return [`${told} calls itself ${hostname} in etcd, which is no control plane of the rack file`];
+        return [`${told} is named ${hostname} in etcd, which is not a control plane in the rack file`];
       }
       if (told !== undefined || known.some((entry) => mayBe(member, entry))) return [];
-      return [`${hostname || nameless} is no control plane of the rack file`];
+      return [`${hostname || nameless} is not a control plane in the rack file`];
     }),
   ];
   const isDouble = (member: Member) =>
@@ -143,21 +142,24 @@ function describe(views: readonly View[], known: readonly MachineSpec[]): EtcdCl
       ...views.filter(isMember).flatMap(({ problems }) => problems),
       ...doubts,
       ...first.filter(({ isLearner }) => isLearner).map((member) => `${nameOf(member)} is still a learner`),
-      ...first.filter(isDouble).map((member) => `${nameOf(member)} is a member twice, and only one of them answers`),
+      ...first.filter(isDouble).map((member) => `${nameOf(member)} has two etcd members, and only one responds`),
     ],
     doubts,
   };
 }
 
-/** By what the cluster itself says of a member, which its machine may not confirm: a new one has no name before it has started. */
+/**
+ * Matches a member list entry to a machine, without the machine's confirmation. An unstarted member has no name, so it
+ * is matched by peer URL.
+ */
 function mayBe({ hostname, peerUrls }: Member, { name, address }: MachineSpec): boolean {
   if (hostname !== '') return hostname === name;
   return peerUrls.some((url) => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') === address);
 }
 
 /**
- * Why the member with this id may not be taken away now, in words; `undefined` when it may. The removal itself needs a majority
- * of those who vote now, and those who are left need one among themselves.
+ * Why this member cannot be removed now; `undefined` if it can. The removal itself needs quorum among the current
+ * voters, and the remaining members need quorum afterwards.
  */
 export function reasonNotToRemove({ members, doubts }: EtcdCluster, id: bigint): string | undefined {
   const [doubt] = doubts;
@@ -170,17 +172,17 @@ export function reasonNotToRemove({ members, doubts }: EtcdCluster, id: bigint):
   if (learner !== undefined) return `${learner.hostname} is still joining`;
   if (remaining.length === 0) return 'it is the last member of etcd';
   if (healthy.length < majorityOf(voters.length)) {
-    return `only ${healthy.length} of ${voters.length} members are healthy, and ${majorityOf(voters.length)} have to agree`;
+    return `only ${healthy.length} of ${voters.length} members are healthy, and quorum is ${majorityOf(voters.length)}`;
   }
   if (able.length < majorityOf(remaining.length)) {
-    return `of the ${remaining.length} members that are left only ${able.length} would be healthy`;
+    return `of ${plural(remaining.length, 'remaining member')}, only ${able.length} would be healthy`;
   }
   return undefined;
 }
 
 /**
- * Why the member of a machine that answers nobody may not be taken away now: as above, and neither while any other machine's
- * member is unwell, since then it is more than one machine that fails.
+ * Why the member of an unreachable machine cannot be removed now. In addition to `reasonNotToRemove`, every other
+ * machine's member must be healthy, since otherwise more than one machine is failing.
  */
 export function reasonNotToForget(cluster: EtcdCluster, id: bigint): string | undefined {
   const reason = reasonNotToRemove(cluster, id);
@@ -190,7 +192,7 @@ export function reasonNotToForget(cluster: EtcdCluster, id: bigint): string | un
   const ill = members
     .filter(({ hostname, isHealthy }) => !isHealthy && hostname !== name)
     .map(({ hostname }) => hostname);
-  return ill.length === 0 ? undefined : `${ill.join(', ')} is not healthy either`;
+  return ill.length === 0 ? undefined : `${ill.join(', ')} ${ill.length === 1 ? 'is' : 'are'} also unhealthy`;
 }
 
 const majorityOf = (count: number) => Math.floor(count / 2) + 1;

@@ -22,8 +22,8 @@ function site() {
   return { asked, time, glance, kube };
 }
 
-describe('a glance', () => {
-  it('lists nodes and pods once for all who want some of them', async () => {
+describe('read cache', () => {
+  it('lists nodes and pods once for all callers', async () => {
     const { asked, glance, kube } = site();
     const of = (name: string) =>
       kube(async (client) => [
@@ -38,7 +38,7 @@ describe('a glance', () => {
     expect(asked).toEqual(['Node', 'Pod']);
   });
 
-  it('leaves no answer to what comes after it, also when it has failed', async () => {
+  it('caches nothing after its scope ends, even on failure', async () => {
     const { asked, glance, kube } = site();
     const nodes = () => kube((client) => client.list('v1', 'Node'));
     await expect(glance.during(() => nodes().then(() => Promise.reject(new Error('lost'))))).rejects.toThrow('lost');
@@ -47,7 +47,7 @@ describe('a glance', () => {
     expect(asked).toHaveLength(3);
   });
 
-  it('reads anew what was written meanwhile', async () => {
+  it('rereads an object after it is written', async () => {
     const { asked, glance, kube } = site();
     const read = () => kube((client) => client.get('v1', 'Lease', 'a', 'b'));
     await glance.during(async () => {
@@ -60,7 +60,7 @@ describe('a glance', () => {
     expect(asked).toEqual(['Lease', 'write', 'Lease']);
   });
 
-  it('asks a Service anew for whoever looks again later', async () => {
+  it('queries a Service again for a caller that polls later', async () => {
     const { asked, time, glance, kube } = site();
     await glance.during(async () => {
       for (time.now of [0, 100, 5000])

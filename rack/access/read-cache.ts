@@ -6,15 +6,17 @@ import type { Look } from '../machines/choosing/find-machine.ts';
 import { fewAtOnce } from '../machines/few-at-once.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 
-/** Who asks a Service again and again wants to see it change: LINSTOR is asked every five seconds. */
+/** Cache lifetime for Service responses. Callers that poll must see changes: LINSTOR is polled every five seconds. */
 const serviceAge: Millis = seconds(2);
-/** Members were read right before their plan was made, which takes so long in the largest rack. */
+/**
+ * Cache lifetime for cluster members. They were read right before planning, which takes this long in the largest rack.
+ */
 const memberAge: Millis = seconds(60);
 
 /**
- * One look at a rack by many steps at once, for a plan that is only shown. Each gate reads what it needs by itself, and a thousand of
- * them would list a thousand nodes each: during a glance they share the answers. At any other time nothing is shared, so that no effect
- * rests on an old reading.
+ * A read cache for evaluating many steps at once, in a plan that is only displayed. Each gate does its own reads, so a
+ * thousand gates would each list a thousand nodes; inside `during` they share responses. Outside it nothing is cached,
+ * so no effect depends on stale data.
  */
 export class Glance {
   readonly #clock: Pick<Clock, 'monotonic'>;
@@ -24,7 +26,7 @@ export class Glance {
     this.#clock = clock;
   }
 
-  /** `look` must change nothing. */
+  /** Runs `look` with caching enabled. It must not change anything. */
   async during<T>(look: () => Promise<T>): Promise<T> {
     this.#answers = new Map();
     try {
@@ -34,7 +36,7 @@ export class Glance {
     }
   }
 
-  /** The same way to machines, with shared answers during a glance. */
+  /** Wraps a machine reader with the cache. */
   machines(look: Look): Look {
     const last = new Map<string, { readonly at: Millis; readonly seen: TalosObservation }>();
     const read: Look = async (address, signal) => {
@@ -51,12 +53,15 @@ export class Glance {
     };
   }
 
-  /** Every question to Kubernetes reads the kubeconfig: thousands at once would be more files than a process may have open. */
+  /**
+   * Caches file reads. Every Kubernetes request reads the kubeconfig, and thousands at once would exceed the open file
+   * limit.
+   */
   files(files: Pick<Files, 'readText'>): Pick<Files, 'readText'> {
     return { readText: (path) => this.#share(['file', path], () => files.readText(path)) };
   }
 
-  /** The same ways into a cluster, with shared answers during a glance. */
+  /** Wraps the cluster clients with the cache. */
   cluster(access: ClusterAccess): ClusterAccess {
     const inTurn = fewAtOnce();
     return {
@@ -86,7 +91,7 @@ export class Glance {
           : this.#share(['get', version, kind, name, namespace], () =>
               client.get(version, kind, name, namespace, signal),
             ),
-      // The claim to the cluster is renewed meanwhile, each time from the version that was written last.
+      // The cluster lock is renewed meanwhile and needs the latest resourceVersion, so a write invalidates the entry.
       apply: (object, signal) => {
         const { apiVersion, kind, metadata } = object;
         const key = JSON.stringify(['get', apiVersion, kind, metadata.name, metadata.namespace]);

@@ -6,18 +6,21 @@ import type { ClusterAccess } from './cluster-access.ts';
 const etcdOutOfReach = defineFault<{ asked: string }>('agent/etcd-out-of-reach', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ asked }) => `Talos on ${asked} does not find the members of etcd, and so can take none away`,
-  state: () => 'etcd has the members that it had, and no disk was touched.',
+  title: ({ asked }) => `Talos on ${asked} cannot reach the etcd members, so it cannot remove one`,
+  state: () => 'etcd membership is unchanged, and no disk was written.',
   remedy: () =>
-    'While the Kubernetes API is down, a machine that was booted since only looks at the shared address, where etcd is deaf: cluster.etcd.advertisedSubnets keeps it from there. Bring the API back; or take that setting out (rackwright up does, where an earlier version of it wrote it) and boot the control planes again, one after another while etcd is healthy. Then run the same command again.',
+    'While the Kubernetes API is down, a machine that has rebooted since looks for etcd only at the VIP, where cluster.etcd.advertisedSubnets stops etcd from listening. Restore the API, or remove that setting (rackwright up does so if an earlier version wrote it) and reboot the control planes one at a time while etcd is healthy. Then run the same command again.',
 });
 
-/** A call that hangs on a machine that answers otherwise: its Talos looks for etcd where nobody listens. */
+/**
+ * Whether a call hung on an otherwise reachable machine, which means that Talos is looking for etcd at an address where
+ * it does not listen.
+ */
 export const isOutOfReach = ({ code }: Pick<Fault, 'code'>): boolean => code === 'talos/unreachable';
 
 /**
- * One of these control planes takes a member out of etcd by its id: a name may be that of a living one, too. Fault
- * `agent/etcd-out-of-reach` when none of them finds the others.
+ * Removes an etcd member through any of these control planes. It uses the id, because a live member may have the same
+ * name. Fault: `agent/etcd-out-of-reach` if none of them can reach the others.
  */
 export async function removeMember(
   id: bigint,

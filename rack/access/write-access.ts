@@ -28,29 +28,29 @@ interface AccessRequest {
   readonly spec: RackSpec;
   readonly secrets: ClusterSecrets;
   readonly path: string;
-  /** How long the new certificate is good. */
+  /** Validity of the new certificate. */
   readonly hours: number;
 }
 
 const fileThere = defineFault<{ path: string }>('installer/file-there', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is a file ${path} already`,
-  state: () => 'It was not touched, and no key was written anywhere.',
-  remedy: () => 'Give another file name: what is there is never overwritten.',
+  title: ({ path }) => `${path} already exists`,
+  state: () => 'The file was not changed, and no secrets were written.',
+  remedy: () => 'Choose another file name: existing files are never overwritten.',
 });
 
 const secretsThere = defineFault<{ path: string }>('installer/secrets-there', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path }) => `${path} has keys already`,
-  state: () => 'They were not replaced: machines that were installed with them would not accept others.',
-  remedy: () => 'Give the other cluster another name in its rack file.',
+  title: ({ path }) => `${path} already contains cluster secrets`,
+  state: () => 'They were not replaced: machines installed with them would reject different secrets.',
+  remedy: () => 'Give the other cluster a different name in its rack file.',
 });
 
 /**
- * A new client of the Talos API, made without asking a machine and put into a talosconfig: other contexts in it stay.
- * Gives the name of the context. Faults `installer/no-secrets`, `talos/talosconfig-invalid`.
+ * Issues a Talos client certificate offline and merges it into a talosconfig, keeping other contexts. Returns the
+ * context name. Faults: `installer/no-secrets`, `talos/talosconfig-invalid`.
  */
 export async function writeTalosconfig(
   { spec, secrets, path, hours, roles }: AccessRequest & { roles: readonly TalosRole[] },
@@ -64,7 +64,7 @@ export async function writeTalosconfig(
   return context;
 }
 
-/** A new admin kubeconfig, made without asking a machine. A file of another cluster is never replaced. */
+/** Generates an admin kubeconfig offline. Never overwrites the file of another cluster. */
 export async function writeKubeconfig(
   { spec, secrets, path, hours }: AccessRequest,
   ports: AccessPorts,
@@ -78,8 +78,8 @@ export async function writeKubeconfig(
 }
 
 /**
- * The same, put into the kubeconfig of a person: all other clusters in it stay. Gives the name of the context, which is in use
- * then. Faults `installer/no-secrets`, `talos/kubeconfig-unreadable`.
+ * Generates an admin kubeconfig and merges it into the user's, keeping other clusters. Returns the context name, which
+ * becomes the current context. Faults: `installer/no-secrets`, `talos/kubeconfig-unreadable`.
  */
 export async function mergeIntoKubeconfig(
   { spec, secrets, path, hours }: AccessRequest,
@@ -93,13 +93,13 @@ export async function mergeIntoKubeconfig(
   return context;
 }
 
-/** Seals the keys of a cluster that was made otherwise, from the `secrets.yaml` of talosctl. */
+/** Imports the talosctl `secrets.yaml` of an existing cluster and stores it encrypted. */
 export async function importSecrets({ secrets, text }: { secrets: ClusterSecrets; text: string }): Promise<void> {
   if ((await secrets.read()) !== undefined) throw secretsThere({ path: secrets.path });
   await secrets.seal(parseSecretsFile(text));
 }
 
-/** The keys in clear, as `talosctl gen secrets` writes them, into a file that was not there before. */
+/** Writes the secrets unencrypted to a new file, in the format of `talosctl gen secrets`. */
 export async function exportSecrets(
   { spec, secrets, path }: Omit<AccessRequest, 'hours'>,
   { files }: Pick<AccessPorts, 'files'>,
@@ -110,7 +110,7 @@ export async function exportSecrets(
   await files.writeAtomically(path, renderSecretsFile(opened), 0o600);
 }
 
-/** In the middle of a rotation they sign with the authority that all machines accept, and believe both. */
+/** Decrypts the secrets. During a CA rotation they sign with the CA that all machines accept, and trust both. */
 async function openedOf(spec: RackSpec, secrets: ClusterSecrets): Promise<TalosSecrets> {
   const opened = await secrets.read();
   if (opened === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });

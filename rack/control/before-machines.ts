@@ -1,12 +1,13 @@
 import type { Gate } from '../../core/plan/gate.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 
-/** A step that begins to change its machine, or goes on with it. */
+/** Whether a step starts or continues disrupting its machine. */
 export const isBeginning = ({ machine, isHarmless }: Step): boolean => machine !== undefined && isHarmless !== true;
 
 /**
- * The same plan, in which these gates are asked before a machine is begun, and before whatever changes none. A machine that is under
- * way is brought to its end without them: half way it would lack its pods, or a member of etcd. `begun` names those of this run.
+ * Adds gates that are evaluated before work on a machine starts, and before steps that change no machine. A machine in
+ * progress is finished without them, because stopping halfway would leave it drained or out of etcd. `begun` lists the
+ * machines started in this run.
  */
 export function beforeMachines(
   plan: Plan,
@@ -29,7 +30,7 @@ export function beforeMachines(
     return {
       ...step,
       async check(past, signal) {
-        // An earlier run has begun it.
+        // An earlier run started this step.
         if (past.uncertain) begin(step);
         return step.check(past, signal);
       },

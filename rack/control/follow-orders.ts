@@ -12,23 +12,23 @@ export interface FollowOrders {
   readonly clock: Pick<Clock, 'sleep'>;
   readonly journal: Pick<Journal, 'entries' | 'append'>;
   readonly emit: Emit;
-  /** Ends the run as Ctrl-C does. */
+  /** Interrupts the run, like Ctrl-C. */
   readonly leave: () => void;
 }
 
-/** The orders that a run follows. */
+/** The control requests that apply to a run. */
 export interface Orders {
-  /** Those that are in force, as of a second ago. */
+  /** The control state as of the last poll, up to a second old. */
   readonly standing: () => StandingOrders;
-  /** Those that are in force at this moment: for whoever is about to begin something. */
+  /** The control state read right now. Use it before starting anything. */
   readonly now: () => Promise<StandingOrders>;
-  /** Resolves when no order is followed any more. */
+  /** Stops polling. */
   readonly close: () => Promise<void>;
 }
 
 /**
- * Keeps each order in the journal and tells it on all faces, once, also one that was given while nobody was at work. Only an
- * `abort` that comes while the run is there ends it.
+ * Polls for control requests, and journals and emits each one once. Requests issued while no run was active are
+ * journalled too, but only an `abort` issued during this run interrupts it.
  */
 export async function followOrders({
   stateDirectory,
@@ -44,7 +44,7 @@ export async function followOrders({
     journal.entries.flatMap(({ record }) => (record.type === 'order.given' ? [keyOf(record)] : [])),
   );
   let standing: StandingOrders = standingOrders([]);
-  /** Gives those that were not in the journal yet. */
+  /** Returns the requests that were not in the journal yet. */
   const look = async (): Promise<readonly GivenOrder[]> => {
     const orders = await readOrders(stateDirectory, files);
     standing = standingOrders(orders);
@@ -58,7 +58,7 @@ export async function followOrders({
   const follow = async () => {
     while (!ended.signal.aborted) {
       await clock.sleep(lookEvery, ended.signal);
-      // A journal that takes no record ends the run by itself.
+      // Errors can be ignored here: a journal that cannot be written fails the run anyway.
       for (const { at: _, ...order } of await look().catch(() => [])) {
         emit({ type: 'order.given', ...order });
         if (order.order === 'abort') leave();

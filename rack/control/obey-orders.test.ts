@@ -10,7 +10,7 @@ import { followOrders } from './follow-orders.ts';
 import { obeyOrders } from './obey-orders.ts';
 import { giveOrder, type Order } from './orders.ts';
 
-/** A run that empties and changes two machines, one after the other, and what it did. `during`: is called by each effect. */
+/** A run that drains and changes two machines in sequence and records its effects. Each effect calls `during`. */
 async function desk(during: (step: string, order: (one: Order) => Promise<void>) => Promise<void> = async () => {}) {
   const clock = new VirtualClock();
   const files = new MemoryFiles();
@@ -52,8 +52,8 @@ async function desk(during: (step: string, order: (one: Order) => Promise<void>)
   return { run, order, did, told, clock, journal };
 }
 
-describe('orders from another terminal', () => {
-  it('pause a run between two machines, however long, and let it go on', async () => {
+describe('control requests from another terminal', () => {
+  it('pause a run between two machines indefinitely, then resume it', async () => {
     const { run, order, did, clock, told } = await desk(async (step, give) => {
       if (step === 'drain/a') await give({ order: 'pause', reason: 'lunch' });
     });
@@ -72,7 +72,7 @@ describe('orders from another terminal', () => {
     expect(did).toHaveLength(6);
   });
 
-  it('hold a run that begins later, and are in the journal once', async () => {
+  it('apply to a run that starts later, and are journalled once', async () => {
     const { run, order, did, clock, journal } = await desk();
     await order({ order: 'pause' });
     const running = run();
@@ -85,7 +85,7 @@ describe('orders from another terminal', () => {
     expect(orders).toEqual(['pause', 'abort']);
   });
 
-  it('keep it off a machine that is locked, but not half way through it', async () => {
+  it('block a locked machine, unless it is already in progress', async () => {
     const { run, did } = await desk(async (step, give) => {
       if (step !== 'drain/a') return;
       await give({ order: 'lock', machine: 'a', reason: 'late' });

@@ -8,23 +8,24 @@ export const machineLocked = defineFault<{ name: string; reason: string }>('rack
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reason }) => `${name} is locked: ${reason}`,
-  state: ({ name }) => `${name} was not touched.`,
-  remedy: ({ name }) => `Ask whoever locked it; then rackwright unlock ${name}, and run the same command again.`,
+  state: ({ name }) => `${name} was not changed.`,
+  remedy: ({ name }) =>
+    `Check with the operator who locked it, then run rackwright unlock ${name} and repeat this command.`,
 });
 
-/** The same plan for a run that can be paused, and keeps off machines that are locked. The safe point is before a machine is begun. */
+/** Adds a gate that honours pauses and machine locks. It applies at the safe point before work on a machine starts. */
 export const obeyOrders = (plan: Plan, { now }: Pick<Orders, 'now'>): Plan =>
   beforeMachines(plan, ({ machine = '' }) => [
     {
       id: 'orders',
-      title: 'Nobody has paused this run or locked the machine',
+      title: 'Operations are not paused and the machine is not locked',
       isFinal: true,
       async check() {
         const { paused, locked } = await now();
         const reason = locked.get(machine);
         if (reason !== undefined) return stop(machineLocked({ name: machine, reason }));
         if (paused === undefined) return pass;
-        return { kind: 'wait', reason: `paused: ${paused}; rackwright resume lets it go on`, isPatient: true };
+        return { kind: 'wait', reason: `paused: ${paused}; continue with rackwright resume`, isPatient: true };
       },
     },
   ]).steps;

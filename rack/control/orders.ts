@@ -1,6 +1,6 @@
 import type { Clock, Files } from '../../core/ports.ts';
 
-/** What somebody tells a rack's runs from another terminal. A reason is what the others are shown. */
+/** A control request to the runs of a rack, issued from another terminal. The reason is shown to other operators. */
 export type Order =
   | { readonly order: 'pause'; readonly reason?: string }
   | { readonly order: 'resume' }
@@ -8,33 +8,36 @@ export type Order =
   | { readonly order: 'lock'; readonly machine: string; readonly reason: string }
   | { readonly order: 'unlock'; readonly machine: string };
 
-/** With the time at which it was given, ISO 8601. */
+/** A request with the time at which it was issued (ISO 8601). */
 export type GivenOrder = Order & { readonly at: string };
 
-/** What is in force: it holds for each run on this rack, also for those that begin later. */
+/** The control state in effect. It applies to every run on this rack, including later ones. */
 export interface StandingOrders {
-  /** Why nothing new may begin. */
+  /** The reason, if operations are paused. */
   readonly paused?: string;
-  /** Machines that no operation touches, by name, with the reason. */
+  /** Locked machines by name, with the reason. No operation changes them. */
   readonly locked: ReadonlyMap<string, string>;
 }
 
 const pathIn = (stateDirectory: string): string => `${stateDirectory}/orders.jsonl`;
 
-/** Adds an order to those of a rack. Whoever is at work keeps the journal for himself, and two may give orders at once: this file is only ever added to. */
+/**
+ * Records a control request. It goes to a separate append-only file, because the active run has exclusive use of the
+ * journal and requests may be concurrent.
+ */
 export async function giveOrder(
   stateDirectory: string,
   order: Order,
   { files, clock }: { readonly files: Pick<Files, 'appendDurably'>; readonly clock: Pick<Clock, 'now'> },
 ): Promise<void> {
-  // A crash may have left half a line before it.
+  // The leading newline terminates any partial line left by a crash.
   await files.appendDurably(
     pathIn(stateDirectory),
     `\n${JSON.stringify({ at: clock.now().toISOString(), ...order })}\n`,
   );
 }
 
-/** All orders that were ever given, oldest first. */
+/** Reads all control requests ever issued, oldest first. */
 export async function readOrders(
   stateDirectory: string,
   files: Pick<Files, 'readText'>,
@@ -53,8 +56,8 @@ export function standingOrders(orders: readonly GivenOrder[]): StandingOrders {
   let paused: string | undefined;
   const locked = new Map<string, string>();
   for (const one of orders) {
-    if (one.order === 'pause') paused = one.reason ?? 'somebody wants it so';
-    // An `abort` does not lift the pause: the run would begin something before it has left.
+    if (one.order === 'pause') paused = one.reason ?? 'no reason given';
+    // An `abort` does not lift the pause, or the run could start something before it exits.
     if (one.order === 'resume') paused = undefined;
     if (one.order === 'lock') locked.set(one.machine, one.reason);
     if (one.order === 'unlock') locked.delete(one.machine);

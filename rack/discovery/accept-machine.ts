@@ -11,49 +11,50 @@ import { type EntryWords, renderEntry } from './render-entry.ts';
 const machineUnseen = defineFault<{ mac: string }>('rack/machine-unseen', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ mac }) => `No machine with the MAC address ${mac} was seen so far`,
-  state: () => 'The rack file is as it was.',
+  title: ({ mac }) => `No machine with MAC address ${mac} has been seen`,
+  state: () => 'The rack file was not changed.',
   remedy: () =>
-    'rackwright get machines lists those that were seen; let it boot from the network, or look for it with --address.',
+    'rackwright get machines lists the known machines. Network-boot this one, or look for it with --address.',
 });
 
 const machineNamed = defineFault<{ mac: string; name: string }>('rack/machine-named', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ mac, name }) => `${mac} belongs to ${name}, which the rack file has already`,
-  state: () => 'The rack file is as it was.',
-  remedy: ({ name }) => `rackwright describe machine ${name} says what is known of it.`,
+  title: ({ mac, name }) => `${mac} belongs to ${name}, which is already in the rack file`,
+  state: () => 'The rack file was not changed.',
+  remedy: ({ name }) => `Run rackwright describe machine ${name} for details.`,
 });
 
 const entryRefused = defineFault<{ entry: readonly string[]; why: string }>('rack/entry-refused', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ entry, why }) => `The rack file would not hold with this machine:\n${entry.join('\n')}\n${why}`,
-  state: () => 'The rack file is as it was.',
-  remedy: () => 'Say what is missing with --disk, --address, --name, --role or --class; or write the lines yourself.',
+  title: ({ entry, why }) => `The rack file would be invalid with this machine:\n${entry.join('\n')}\n${why}`,
+  state: () => 'The rack file was not changed.',
+  remedy: () =>
+    'Supply the missing values with --disk, --address, --name, --role or --class, or edit the rack file by hand.',
 });
 
 export interface AcceptedMachine {
   readonly name: string;
-  /** The lines that are new in the rack file. */
+  /** The lines added to the rack file. */
   readonly entry: readonly string[];
-  /** The whole rack file with them. */
+  /** The complete updated rack file. */
   readonly text: string;
 }
 
 interface Acceptance {
   readonly rackFile: RackFile;
-  /** What the rack file says now, and the folder that it is in. */
+  /** The current text of the rack file, and its directory. */
   readonly text: string;
   readonly directory: string;
   readonly seen: readonly Machine[];
   readonly mac: MacAddress;
-  /** `name`: the first free one when left out. */
+  /** `name` defaults to the first free one. */
   readonly words: Partial<EntryWords>;
 }
 
 /**
- * The rack file with a machine in it that was only seen so far. Writes nothing; the new text was read, and holds. Faults
+ * Returns the rack file text with a discovered machine added and validated. Writes nothing. Faults:
  * `rack/machine-unseen`, `rack/machine-named`, `rack/entry-refused`.
  */
 export async function acceptMachine(
@@ -68,7 +69,7 @@ export async function acceptMachine(
   const { name = freeName(spec.machines), role = words.class === undefined ? 'worker' : undefined } = words;
   const entry = renderEntry(machine, { ...words, name, role });
   const added = addEntry(text, entry);
-  if (added === undefined) throw entryRefused({ entry, why: 'Its machines are not written as a list of lines.' });
+  if (added === undefined) throw entryRefused({ entry, why: 'The machines key is not a block-style YAML list.' });
   try {
     await loadRackFile({ file, text: added, directory }, files);
   } catch (thrown) {

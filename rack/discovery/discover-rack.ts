@@ -8,8 +8,9 @@ import { discoveryPlan } from './discovery-plan.ts';
 import { wakeMachines } from './wake-machines.ts';
 
 /**
- * Switches on who is off, waits until every machine of the rack file is there and was read, and gives one moment of the rack in which they all
- * were; or how the run ended instead. Machines that do not concern the caller are not waited for.
+ * Powers on machines that are off and waits until every machine in the rack file has been inspected. Returns a snapshot
+ * in which all were reachable, or the outcome if the run ended early. Machines for which `concerns` is false are not
+ * waited for.
  */
 export async function discoverRack(
   open: OpenRack,
@@ -30,7 +31,7 @@ export async function discoverRack(
   for (;;) {
     const early = outcomeOf(await open.execute(discovery));
     if (early !== undefined) return { early };
-    // One may fall silent while others are found.
+    // One machine may become unreachable while others are being discovered.
     const rack = watch.rack();
     if (isWholeIn(options.rackFile.spec, rack, concerns)) return { rack };
   }

@@ -73,7 +73,7 @@ function discoverWith(
 const answered = { lastReading: { at: 1, observation: talos('maintenance') } };
 
 describe('discoveryPlan', () => {
-  it('says of a silent machine that was removed that it waits for its release, also when nobody has seen it', async () => {
+  it('reports that an unreachable removed machine must be released, even if it was never seen', async () => {
     const reason = expect.stringMatching(
       /removed from the cluster as cp-1 .* rackwright node release cp-1 RACKFILE/,
     ) as string;
@@ -94,38 +94,40 @@ describe('discoveryPlan', () => {
   });
 
   it.each<[string, Partial<Machine>[], RegExp]>([
-    ['nobody has seen it', [], /power it on/],
-    ['its firmware asks', [{ boot: { firmware: 'uefi-http' } }], /asks for a boot file/],
+    ['the machine has not been seen', [], /power it on/],
+    ['its firmware requests a boot file', [{ boot: { firmware: 'uefi-http' } }], /requested a boot file/],
     [
-      'its firmware was answered',
+      'its firmware was offered a boot file',
       [{ boot: { firmware: 'uefi-http', offered: 'http://10.0.0.2/talos.efi' } }],
-      /was given http:\/\/10\.0\.0\.2\/talos\.efi/,
+      /was offered http:\/\/10\.0\.0\.2\/talos\.efi/,
     ],
-    ['it has an address and nobody answers there yet', [{ address: '10.0.0.9' }], /has the address 10\.0\.0\.9/],
-    ['a look at its address failed', [{ address: '10.0.0.200' }], /configured by others/],
-    ['two machines answer to it', [answered, answered], /held: another machine .* same UUID .*; give cp-1 a mac/],
-  ])('waits while %s, and says so', async (_what, seen, reason) => {
+    ['it has an address but does not respond yet', [{ address: '10.0.0.9' }], /has address 10\.0\.0\.9/],
+    ['reading its address failed', [{ address: '10.0.0.200' }], /configured by others/],
+    ['two machines match the entry', [answered, answered], /held: another machine .* same UUID .*; give cp-1 a mac/],
+  ])('waits and reports why when %s', async (_what, seen, reason) => {
     expect(await discover(...seen)).toMatchObject({ kind: 'blocked', reason: expect.stringMatching(reason) as string });
   });
 
-  it('is done when the machine waits in maintenance mode with one disk that fits, and when it is installed', async () => {
+  it('is done when the machine is installed, or in maintenance mode with one matching disk', async () => {
     expect(
       await discover({ talos: talos('maintenance', disk('nvme0n1'), disk('sda', { transport: 'sata' })) }),
     ).toEqual({ kind: 'done' });
     expect(await discover({ talos: talos('configured') })).toEqual({ kind: 'done' });
   });
 
-  it('waits for a disk that its selector fits, since a controller may be slow to show it', async () => {
+  it('waits for a matching disk, since a controller may be slow to expose it', async () => {
     const verdict = await discover({ talos: talos('maintenance', disk('sda', { transport: 'sata' })) });
     expect(verdict).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringMatching(/\(transport nvme\) fits none of its disks\..*\n +\/dev\/sda/) as string,
+      reason: expect.stringMatching(/\(transport nvme\) matches no disk\..*\n +\/dev\/sda/) as string,
     });
   });
 
-  it('does not show a machine for installing whose old Talos would take the config, unless its install is under way', async () => {
+  it('blocks a machine with an existing Talos install, unless its own install is in progress', async () => {
     const leftover = { talos: { ...talos('maintenance', disk('nvme0n1')), systemDisk: 'nvme0n1' } };
-    const reason = expect.stringMatching(/old Talos on \/dev\/nvme0n1.*rackwright wipe cp-1 RACKFILE/) as string;
+    const reason = expect.stringMatching(
+      /existing Talos install on \/dev\/nvme0n1.*rackwright wipe cp-1 RACKFILE/,
+    ) as string;
     expect(await discover(leftover)).toMatchObject({ kind: 'blocked', reason });
     expect(await discoverWith({ isUnderWay: true }, leftover)).toEqual({ kind: 'done' });
   });
@@ -134,14 +136,14 @@ describe('discoveryPlan', () => {
     [
       'two disks',
       [disk('nvme0n1'), disk('nvme1n1')],
-      /fits 2 disks of cp-1.*serial or wwid:\n.*S-nvme0n1.*\n.*S-nvme1n1/s,
+      /matches 2 disks of cp-1.*serial or wwid:\n.*S-nvme0n1.*\n.*S-nvme1n1/s,
     ],
     [
-      'a disk that nothing tells from another',
+      'a disk without a unique id',
       [disk('nvme0n1', { serial: 'S' }), disk('sda', { serial: 'S', transport: 'sata' })],
-      /no serial or WWID of its own/,
+      /no unique serial or WWID/,
     ],
-  ])('refuses a selector that fits %s, with its place', async (_what, disks, message) => {
+  ])('rejects a selector that matches %s, with its location', async (_what, disks, message) => {
     await expect(discover({ talos: talos('maintenance', ...disks) })).rejects.toMatchObject({
       code: 'installer/rack-file-invalid',
       exitCode: 4,

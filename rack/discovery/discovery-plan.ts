@@ -12,7 +12,7 @@ import { addressesNearby } from '../machines/observing/scan-subnets.ts';
 import type { ReadFailure } from '../machines/observing/watch-rack.ts';
 import { type RemovedMachine, whyRemoved } from '../memory/removed-machines.ts';
 
-/** How long machines may take to come up when the operator says nothing else. */
+/** The default time to wait for machines to appear. */
 export const discoveryTimeout: Millis = minutes(30);
 
 export interface Discovery {
@@ -20,25 +20,25 @@ export interface Discovery {
   readonly spec: RackSpec;
   readonly place: (path: readonly PropertyKey[]) => Place;
   readonly rack: () => Rack;
-  /** Why the Talos API at an address was not seen, in words. */
+  /** Why the last read of the Talos API at an address failed. */
   readonly lastFailure: (address: string) => ReadFailure | undefined;
   readonly hasLooked: (address: string) => boolean;
-  /** Whether an install of this machine was begun and not seen to end: then its own step judges what is there. */
+  /** Whether an install of this machine is unconfirmed. If so, the install step evaluates its disks. */
   readonly isUnderWay: (name: string) => boolean;
-  /** The machine with any of these MAC addresses that was removed while it was silent. */
+  /** Finds a machine with any of these MAC addresses that was removed while unreachable. */
   readonly findRemoved?: (macs: readonly string[]) => RemovedMachine | undefined;
   readonly timeout: Millis;
 }
 
 /**
- * Waits until each machine of the rack file is seen to be exactly one real machine, with exactly one disk that its
- * selector fits. Only reads. A selector that the machine contradicts is a problem of the rack file, with its place.
+ * Waits until each rack file entry matches exactly one machine, with exactly one disk that matches its selector. Only
+ * reads. An ambiguous selector is reported as a rack file error with its location.
  */
 export function discoveryPlan(discovery: Discovery): Plan {
   const { file, spec, place, rack, timeout } = discovery;
   return spec.machines.map((entry, index) => ({
     id: `discover/${entry.name}`,
-    title: `Find ${entry.name}`,
+    title: `Discover ${entry.name}`,
     machine: entry.name,
     after: [],
     timeout,
@@ -50,7 +50,7 @@ export function discoveryPlan(discovery: Discovery): Plan {
   }));
 }
 
-/** The verdict, or the sentence that says what is wrong with the entry's disk selector. */
+/** Returns the verdict, or an error message about the entry's disk selector. */
 function lookFor(
   entry: MachineSpec,
   { spec, rack, lastFailure, hasLooked, isUnderWay, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
@@ -61,24 +61,24 @@ function lookFor(
     reading === undefined ? findRemoved?.([...macs, ...(entry.mac === undefined ? [] : [entry.mac])]) : undefined;
   if (removed !== undefined) return blocked(whyRemoved(removed));
   if (resolution.kind === 'absent') {
-    // Somebody may answer at its address who will not tell us who it is: a cluster with other keys.
+    // A host may respond at the address without identifying itself, such as a node of a cluster with other secrets.
     const failure = lastFailure(entry.address);
     if (failure !== undefined && failure.code !== 'talos/unreachable') return blocked(failure.message);
-    // In a small subnet it would have been found; see addressesNearby.
+    // In a small subnet the scan would have found it; see `addressesNearby`.
     const isNearby = addressesNearby(spec.network.subnet).length > 0;
-    const elsewhere = isNearby ? '' : '; or, if it waits in maintenance mode already, name its address with --address';
-    return blocked(`not seen yet; power it on and let it boot from the network${elsewhere}`);
+    const elsewhere = isNearby ? '' : '; if it is already in maintenance mode, pass its address with --address';
+    return blocked(`not seen yet; power it on and boot it from the network${elsewhere}`);
   }
   if (resolution.kind === 'held') return blocked(`held: ${resolution.reason}`);
   const { talos, boot, address, addresses = [] } = resolution.machine;
   if (talos === undefined) {
-    if (address !== undefined) return blocked(lastFailure(address)?.message ?? `has the address ${address}`);
-    return blocked(boot?.offered === undefined ? 'its firmware asks for a boot file' : `was given ${boot.offered}`);
+    if (address !== undefined) return blocked(lastFailure(address)?.message ?? `has address ${address}`);
+    return blocked(boot?.offered === undefined ? 'firmware requested a boot file' : `was offered ${boot.offered}`);
   }
   if (talos.mode === 'configured') return done;
   const other = addresses.find((one) => !hasLooked(one.address))?.address;
   if (other !== undefined)
-    return blocked(`answers at ${talos.address}; looking who has ${other}, which it was given, too`);
+    return blocked(`reachable at ${talos.address}; checking ${other}, which it was also assigned`);
   if (isUnderWay(entry.name)) return done;
   if (talos.systemDisk !== undefined) {
     const { message, remedy } = leftoverInstall({ name: entry.name, disk: `/dev/${talos.systemDisk}` });
@@ -89,17 +89,17 @@ function lookFor(
   const list = (some: typeof talos.disks) => some.map((disk) => `\n    ${renderDisk(disk)}`).join('');
   switch (disks.kind) {
     case 'one':
-      return disks.disk.isUnprobed ? blocked(`nobody has read yet what is on ${disks.disk.path}`) : done;
+      return disks.disk.isUnprobed ? blocked(`waiting for Talos to probe ${disks.disk.path}`) : done;
     case 'none':
-      // A controller may take its time to show its disks, so this is waited for.
+      // Wait rather than fail: a controller may be slow to expose its disks.
       return blocked(
         disks.disks.length === 0
-          ? 'it shows no disk at all'
-          : `its disk selector (${renderWish(entry.disk)}) fits none of its disks. ${explainMisfit(entry.disk, disks.disks)}${list(disks.disks)}`,
+          ? 'the machine reports no disks'
+          : `disk selector (${renderWish(entry.disk)}) matches no disk. ${explainMisfit(entry.disk, disks.disks)}${list(disks.disks)}`,
       );
     case 'several':
-      return `fits ${disks.disks.length} disks of ${entry.name}; allowed: exactly one, for instance by its serial or wwid:${list(disks.disks)}`;
+      return `matches ${disks.disks.length} disks of ${entry.name}; allowed: exactly one, for example by serial or wwid:${list(disks.disks)}`;
     case 'nameless':
-      return `fits a disk of ${entry.name} that has no serial or WWID of its own; allowed: one that can be told from the others: ${renderDisk(disks.disk)}`;
+      return `matches a disk of ${entry.name} with no unique serial or WWID; allowed: a disk that can be uniquely identified: ${renderDisk(disks.disk)}`;
   }
 }

@@ -3,21 +3,21 @@ import { jsonText } from '../../core/values/json-text.ts';
 import { renderDisk, tellingKey } from '../machines/choosing/resolve-disk.ts';
 import { describeHardware } from '../machines/describe-hardware.ts';
 
-/** What only the operator can say. The rack file is refused, with line and path, for as long as it is in it. */
+/** Placeholder for a value that the operator must supply. Validation rejects it, with line and path. */
 export const open = 'CHANGE-ME';
 
-/** What is said of a machine that it cannot say itself. */
+/** The values of a machine entry that cannot be discovered. */
 export interface EntryWords {
   readonly name: string;
   readonly role?: string | undefined;
   readonly class?: string | undefined;
-  /** The one that it has now when left out. */
+  /** Defaults to its current address. */
   readonly address?: string | undefined;
-  /** As it stands between the braces. When left out: its only disk, or that of its class. */
+  /** The disk selector without braces. Defaults to its only disk, or to the selector of its class. */
   readonly disk?: string | undefined;
 }
 
-/** The lines of a machine in a rack file, indented by two. Which of several disks is lost is left open. */
+/** Renders a machine entry, indented by two spaces. If there are several disks, the operator must choose one. */
 export function renderEntry(machine: Machine, words: EntryWords): string[] {
   const { macs, uuid } = machine;
   const { name, role, class: of, address = machine.address ?? open, disk } = words;
@@ -37,43 +37,46 @@ export function renderEntry(machine: Machine, words: EntryWords): string[] {
   ];
 }
 
-/** Hardware changes rarely: what was read when it was up is good enough to write down. */
+/** The current or last known observation. Hardware rarely changes, so an old one is good enough for a rack file. */
 export const readingOf = ({ talos, lastReading }: Machine): TalosObservation | undefined =>
   talos ?? lastReading?.observation;
 
-/** Those that Talos could go on; `undefined` when they were not read yet. */
+/** The disks that Talos could be installed on; `undefined` if they have not been read yet. */
 export const writableDisks = (machine: Machine): readonly Disk[] | undefined =>
   readingOf(machine)?.disks.filter(({ readOnly, transport = '' }) => !readOnly && transport !== '');
 
-/** What fits this disk and no other, as it stands between the braces; `undefined` when nothing tells it from the others. */
+/** A selector, without braces, that matches only this disk; `undefined` if the disk has no unique id. */
 export function selectorOf(disk: Disk, disks: readonly Disk[]): string | undefined {
   const key = tellingKey(disk, disks);
   return key === undefined ? undefined : `${key}: ${jsonText(disk[key])}`;
 }
 
-/** Which disk is lost is never guessed: with one there is nothing to choose. Each is listed by what tells it from the others. */
+/**
+ * Renders the `disk` key. A single disk is filled in. Several are listed with their selectors, because the disk to wipe
+ * is never guessed.
+ */
 function renderDisks(disks: readonly Disk[] | undefined): string[] {
-  if (disks === undefined) return ['    # Its disks were not read yet.', '    disk: {}'];
+  if (disks === undefined) return ['    # The disks have not been read yet.', '    disk: {}'];
   const [only, ...others] = disks;
   const own = only !== undefined && others.length === 0 ? selectorOf(only, disks) : undefined;
   if (only !== undefined && own !== undefined)
     return [
-      '    # Its only disk; everything on it is lost:',
+      '    # The only disk. All data on it will be lost:',
       `    #   ${comment(renderDisk(only))}`,
       `    disk: { ${own} }`,
     ];
   return [
-    '    # The one disk that Talos goes on; everything on it is lost. Put one of these between the braces:',
+    '    # The install disk. All data on it will be lost. Put one of these selectors between the braces:',
     ...disks.map((disk) => {
       const selector = selectorOf(disk, disks);
       const what = comment(renderDisk(disk));
       return selector === undefined
-        ? `    #   nothing, for it cannot be told from others: ${what}`
+        ? `    #   no unique selector for ${what}`
         : `    #   ${comment(selector)}   is ${what}`;
     }),
     '    disk: {}',
   ];
 }
 
-/** What a machine says of itself must not end the comment that it stands in. */
+/** Removes control characters, so that strings reported by a machine cannot break out of a YAML comment. */
 const comment = (text: string): string => text.replaceAll(/[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g, ' ');

@@ -52,7 +52,7 @@ const problemsOf = (text: string) => {
 };
 
 describe('renderStarter', () => {
-  it('is a rack file once the operator has filled in what nobody could know', () => {
+  it('is a valid rack file once the placeholders are filled in', () => {
     const text = starter(...[3, 1, 2, 4].map((last) => machine(last, disk('a', { serial: `S-${last}` }))));
     expect([...new Set(problemsOf(text))]).toEqual(['network.vip']);
     const { spec } = parseRackFile('rack.yaml', filled(text));
@@ -65,7 +65,7 @@ describe('renderStarter', () => {
     ]);
   });
 
-  it('is whole at once where the operator has said beforehand what nobody can know', () => {
+  it('is valid immediately if the operator supplied all values up front', () => {
     const machines = [machine(1, disk('a'))];
     const said = { interfaceName: 'eno1', vip: '10.0.0.10', fluxUrl: 'oci://registry.lab/fleet' };
     const text = renderStarter({
@@ -78,14 +78,14 @@ describe('renderStarter', () => {
     expect(parseRackFile('rack.yaml', text).spec.flux.source).toMatchObject({ kind: 'OCIRepository', tag: 'latest' });
   });
 
-  it('never chooses between disks: it lists them with what is on them, and the file is refused until one is named', () => {
+  it('lists several disks with their contents and is invalid until one is chosen', () => {
     const text = starter(machine(1, disk('a', { signatures: ['zfs'] }), disk('b')));
     expect(text).toContain('serial: "S-a"   is /dev/a 480 GB serial S-a (zfs)');
     expect(text).toContain('/dev/b 480 GB serial S-b (nothing recognised)');
     expect(problemsOf(filled(text))).toEqual(['machines[0].disk']);
   });
 
-  it('names each kind of disk by what Talos shows of it', () => {
+  it('selects each kind of disk by the id that Talos reports', () => {
     const text = starter(machine(1, ...recordedDisks));
     const offered = [...text.matchAll(/^ {4}# {3}(.*?) {3}is (\S+)/gm)].map(([, selector = '', path]) => {
       const { spec } = parseRackFile('rack.yaml', filled(text.replace('disk: {}', `disk: { ${selector} }`)));
@@ -93,17 +93,17 @@ describe('renderStarter', () => {
       return [path, found.kind === 'one' && found.disk.path];
     });
     expect(offered).toEqual(['nvme0n1', 'sda', 'sdb', 'sdc', 'vda'].map((name) => [`/dev/${name}`, `/dev/${name}`]));
-    expect(text).toMatch(/nothing, for it cannot be told from others: \/dev\/sdd/);
+    expect(text).toMatch(/no unique selector for \/dev\/sdd/);
   });
 
-  it('leaves out disks that nobody can install on, and says when no disk has a name', () => {
+  it('omits disks that cannot be installed on, and notes disks without a unique id', () => {
     const text = starter(machine(1, disk('loop0', { transport: '' }), disk('cd', { readOnly: true }), disk('a')));
     expect(problemsOf(filled(text))).toEqual([]);
     const { serial: _, ...nameless } = disk('a');
     expect(problemsOf(filled(starter(machine(1, nameless))))).toEqual(['machines[0].disk']);
   });
 
-  it('is not led astray by what machines say of themselves', () => {
+  it('prevents YAML injection through strings reported by machines', () => {
     expect(starter(machine(1, disk('a', { model: 'x\n    disk: { serial: evil }' })))).not.toMatch(
       /^ *(name: evil|disk: .*evil)/m,
     );
@@ -111,8 +111,8 @@ describe('renderStarter', () => {
     expect(starter(machine(1, steering), machine(2, steering, disk('b')))).not.toMatch(/[\u007f-\u009f]/);
   });
 
-  it('says how to go on when no machine was seen', () => {
-    expect(starter()).toContain('No machine was seen yet');
+  it('explains the next step if no machine was discovered', () => {
+    expect(starter()).toContain('No machine has been discovered yet');
     expect(problemsOf(filled(starter()).replace('subnet: CHANGE-ME', 'subnet: 10.0.0.0/24'))).toEqual([
       'machines',
       'machines',

@@ -1,6 +1,7 @@
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Machine } from '../../core/machines/machine.ts';
 import { type Millis, millis } from '../../core/values/millis.ts';
+import { plural } from '../../core/values/plural.ts';
 import { parseRackFile } from '../file/parse-rack-file.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../run/open-rack.ts';
 import { runOnRack } from '../run/run-on-rack.ts';
@@ -8,20 +9,20 @@ import type { RunOutcome } from '../run/run-outcome.ts';
 import { renderStarter, type Starter } from './render-starter.ts';
 
 export interface DiscoverOptions extends RackOptions {
-  /** How long machines are waited for; until the operator leaves when left out. */
+  /** How long to wait for machines. By default, until interrupted. */
   readonly span?: Millis;
-  /** Where the rack file is written, and how the operator calls it. */
+  /** Where to write the rack file, and its name as the operator typed it. */
   readonly rackFilePath: string;
   readonly rackFileName: string;
-  /** What the operator said of the rack beforehand. */
+  /** The values that the operator supplied up front. */
   readonly starter: Omit<Starter, 'machines'>;
-  /** Takes the machines that came, in the place of a rack file. */
+  /** Receives the discovered machines instead of a rack file being written. */
   readonly keep?: ((machines: readonly Machine[]) => Promise<void>) | undefined;
 }
 
 /**
- * Gives Talos to whoever boots on a network that has no rack file yet, writes on no machine, and ends in a rack file for
- * those that came. Never throws.
+ * Boots Talos on every machine that network-boots, then writes a rack file for them. Writes to no machine and never
+ * throws.
  */
 export const runDiscover = (options: DiscoverOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack({ ...options, readOnly: true, discoverFor: millis(Infinity) }, ports, () => ({
@@ -34,34 +35,34 @@ export const runDiscover = (options: DiscoverOptions, ports: RackPorts): Promise
 
 async function writeStarter({ watch, ports }: OpenRack, options: DiscoverOptions): Promise<RunOutcome> {
   const { emit, starter } = options;
-  // What earlier runs knew and nobody has seen now may stand in another network by now.
+  // A machine known only from earlier runs may have moved to another network.
   const machines = [...watch.rack().machines.values()].filter(isHere);
   if (machines.length === 0)
     return {
       kind: 'done',
-      what: 'no machine was found',
+      what: 'no machines found',
       next: `rackwright doctor boot --interface ${options.rackFile.spec.network.interface}`,
     };
-  const found = `${machines.length} ${machines.length === 1 ? 'machine' : 'machines'} found`;
+  const found = `${plural(machines.length, 'machine')} found`;
   if (options.keep !== undefined) return options.keep(machines).then(() => ({ kind: 'done', what: found }));
   const text = renderStarter({ ...starter, machines });
-  // Hours may have passed since that name was free, and what is there is never overwritten.
+  // The file may have been created while discovery ran, and existing files are never overwritten.
   const ending = (await ports.files.mode(options.rackFilePath)) === undefined ? '' : `.${ports.clock.now().getTime()}`;
   const rackFileName = options.rackFileName + ending;
   const path = options.rackFilePath + ending;
   await ports.files.writeAtomically(path, text, 0o644);
-  emit({ type: 'file.written', path, what: 'a rack file to begin with' });
+  emit({ type: 'file.written', path, what: 'starter rack file' });
   const unread = machines.filter(({ talos }) => talos === undefined).length;
   const open = openPlaces(text);
   const what = [
     found,
-    ...(unread === 0 ? [] : [`${unread} of them did not say yet what is in them`]),
-    ...(open === 0 ? [] : [`fill in what says CHANGE-ME or nothing in ${rackFileName} (${open})`]),
+    ...(unread === 0 ? [] : [`${unread} not inspected yet`]),
+    ...(open === 0 ? [] : [`fill in ${plural(open, 'CHANGE-ME or empty value')} in ${rackFileName}`]),
   ];
   return { kind: 'done', what: what.join('; '), next: `rackwright plan install ${rackFileName}` };
 }
 
-/** In how many places the rack file is refused for now, because only the operator can say what belongs there. */
+/** Counts the lines that fail validation until the operator fills them in. */
 function openPlaces(text: string): number {
   try {
     parseRackFile('', text);

@@ -3,7 +3,7 @@ import type { RackFile } from '../file/parse-rack-file.ts';
 
 export interface UnwrittenRack {
   readonly interfaceName: string;
-  /** Address of this computer on that interface, and the subnet around it. */
+  /** This host's address on that interface, and its subnet. */
   readonly address: string;
   readonly subnet: string;
   /** Path of the Talos UKI that amd64 machines boot. */
@@ -11,8 +11,8 @@ export interface UnwrittenRack {
 }
 
 /**
- * A rack of which nothing is known but its network: boots can be served with it, and nothing can be installed. What the schema
- * wants beside that is never used.
+ * A placeholder rack file with only a network: enough to serve boots, but not to install. The other required keys are
+ * never used.
  */
 export function unwrittenRack({ interfaceName, address, subnet, uki }: UnwrittenRack): RackFile {
   const spec = rackShape.parse({

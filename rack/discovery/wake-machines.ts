@@ -8,8 +8,9 @@ import { outcomeOf, type RunOutcome } from '../run/run-outcome.ts';
 import { viewPlan } from '../run/view-plan.ts';
 
 /**
- * Machines that are to be installed and are off boot from the network, where somebody can switch them. Nothing is written by that, so
- * nobody is asked; the plan is shown. Gives how the run ended, if it did: a dry run switches nothing, and has nobody to look at then.
+ * Powers on and network-boots machines that are off, need installing and have power control. This writes nothing, so
+ * the plan is shown without a prompt. Returns the outcome if the run ends here, as a dry run does: it powers nothing
+ * on, so there is nothing to inspect.
  */
 export async function wakeMachines(
   open: OpenRack,
@@ -28,14 +29,14 @@ export async function wakeMachines(
   return { kind: 'shown', steps: plan.length, next };
 }
 
-/** One that is installed, or was taken out while it was silent, may be off on purpose. */
+/** Skips machines that are installed or were removed while unreachable, since they may be off on purpose. */
 async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Step[]> {
   const { memory, watch, options, ports } = open;
   const seen = resolveMachine(entry, options.rackFile.spec, watch.rack());
   const macs = seen.kind === 'found' ? seen.machine.macs : [];
   const isThere = seen.kind === 'found' && seen.machine.talos !== undefined;
   const known = [...macs, ...(entry.mac === undefined ? [] : [entry.mac])];
-  // Of whom no MAC address is known, only the name is left to say so.
+  // Without a known MAC address, match by name.
   const isRemoved =
     known.length > 0
       ? memory.findRemoved(known) !== undefined
@@ -43,16 +44,16 @@ async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Ste
   if (isRemoved || memory.installOf(entry.name).isBegun) return [];
   const power = await open.power(entry);
   if (power === undefined) return [];
-  // From before it boots: it names its certificate there once.
+  // Attach before it boots: Talos prints its certificate fingerprint on the console only once.
   open.consoles.follow(entry, power);
   if (isThere) return [];
   const state = power.isBlind
     ? 'off'
     : await power.status(options.pause).catch((thrown: unknown) => {
-        // A person can press the button, too.
+        // Not fatal: the operator can press the power button.
         options.emit({
           type: 'plan.doubted',
-          reason: `${entry.name} is switched by hand: ${faultFrom(thrown).message}`,
+          reason: `${entry.name} must be powered on manually: ${faultFrom(thrown).message}`,
         });
         return undefined;
       });

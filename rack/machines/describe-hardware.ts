@@ -1,6 +1,6 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
 
-/** What a machine is, in a few words: `Dell R650 serial ABC 64 GiB`; empty when it says nothing of itself. */
+/** Summarizes the hardware: `Dell R650 serial ABC 64 GiB`. Empty if the machine reports none. */
 export function describeHardware({ hardware = {} }: Pick<TalosObservation, 'hardware'>): string {
   const { system = {}, memory } = hardware;
   return [

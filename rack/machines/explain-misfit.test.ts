@@ -4,7 +4,7 @@ import { recordedDisks } from '../../test/recorded/recorded-disks.ts';
 import { idOf, resolveDisk } from './choosing/resolve-disk.ts';
 import { explainMisfit, renderWish } from './explain-misfit.ts';
 
-describe('a selector, on the disks that a real Talos shows', () => {
+describe('disk selectors against disks recorded from a real Talos', () => {
   it.each([
     [{ serial: 'S64HNE0T500110' }, 'nvme0n1'],
     [{ serial: 'VB0001' }, 'vda'],
@@ -13,11 +13,11 @@ describe('a selector, on the disks that a real Talos shows', () => {
     [{ wwid: 'naa.55cd2e4152c1ab10' }, 'sdb'],
     [{ model: 'INTEL_SSDSC2KB48' }, 'sdb'],
     [{ wwid: 't10.ATA     QEMU HARDDISK                           MD0001' }, 'sdc'],
-  ])('%j is allowed in a rack file, and finds %s', (wish, name) => {
+  ])('%j is valid in a rack file and matches %s', (wish, name) => {
     expect(resolveDisk(diskSelector.parse(wish), recordedDisks)).toMatchObject({ kind: 'one', disk: { name } });
   });
 
-  it('has no id for a USB disk, which shows neither serial nor WWID', () => {
+  it('has no id for a USB disk, which reports neither serial nor WWID', () => {
     const usb = recordedDisks.find(({ transport }) => transport === 'usb')!;
     expect(idOf(usb, recordedDisks)).toBeUndefined();
   });
@@ -25,19 +25,22 @@ describe('a selector, on the disks that a real Talos shows', () => {
   it.each([
     [
       { serial: 'Z4Z0ABCD' },
-      /no serial of \/dev\/sda, \/dev\/sdb, \/dev\/sdc, \/dev\/sdd: name such a disk by its wwid/,
+      /no serial for \/dev\/sda, \/dev\/sdb, \/dev\/sdc, \/dev\/sdd: select such a disk by wwid/,
     ],
     [{ model: 'INTEL_SSDSC2KB480G8' }, /the model of \/dev\/sdb as INTEL_SSDSC2KB48\./],
-    [{ transport: 'sas' }, /None is attached by sas, but by nvme, megaraid_sas, sata, usb, virtio\./],
-    [{ wwid: 'naa.55cd2e4152c1ab10', except: [{ transport: 'sata' }] }, /It fits \/dev\/sdb, which storage/],
-    [{ wwid: 'naa.5' }, /by its serial or wwid, as they are shown here/],
-  ])('%j fits none, and it is said what would', (selector, words) => {
+    [{ transport: 'sas' }, /No disk has transport sas; available: nvme, megaraid_sas, sata, usb, virtio\./],
+    [
+      { wwid: 'naa.55cd2e4152c1ab10', except: [{ transport: 'sata' }] },
+      /It matches \/dev\/sdb, which the rack file reserves/,
+    ],
+    [{ wwid: 'naa.5' }, /by serial or wwid, as listed here/],
+  ])('%j matches no disk and gets a hint', (selector, words) => {
     const resolution = resolveDisk(selector, recordedDisks);
     expect(resolution.kind).toBe('none');
     expect(explainMisfit(selector, resolution.kind === 'none' ? resolution.disks : [])).toMatch(words);
   });
 
-  it('is said in words', () => {
+  it('formats a selector', () => {
     expect(renderWish({ transport: 'sata', minSizeGB: 900 })).toBe('transport sata, minSizeGB 900');
   });
 });

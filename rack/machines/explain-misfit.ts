@@ -7,45 +7,43 @@ type Clue = (selector: DiskSelector, disks: readonly Disk[]) => string | undefin
 const pathsOf = (disks: readonly Disk[]) => disks.map(({ path }) => path).join(', ');
 
 /**
- * What may keep a selector from fitting. Talos reads disks from sysfs, where the SCSI layer, below SATA, SAS, virtio-scsi and
- * USB disks, shows no serial number and 16 characters of the model.
+ * Likely reasons for a selector to match nothing. Talos reads disks from sysfs, where the SCSI layer (SATA, SAS,
+ * virtio-scsi and USB disks) exposes no serial number and only 16 characters of the model.
  */
 const clues: readonly Clue[] = [
   ({ except = [], ...wish }, disks) => {
     const stored = storageDisks([wish], storageDisks(except, disks));
-    return stored.length === 0
-      ? undefined
-      : `It fits ${pathsOf(stored)}, which storage of the rack file keeps for data.`;
+    return stored.length === 0 ? undefined : `It matches ${pathsOf(stored)}, which the rack file reserves for storage.`;
   },
   ({ except = [], slot }, disks) => {
     const bare = disks.filter((disk) => disk.slot === undefined);
     const isAsked = slot !== undefined || except.some((wish) => wish.slot !== undefined);
     return isAsked && bare.length > 0
-      ? `The rack file names slots, and Talos shows none of ${pathsOf(bare)}.`
+      ? `The rack file selects by slot, but Talos reports no slot for ${pathsOf(bare)}.`
       : undefined;
   },
   ({ serial }, disks) => {
     const bare = disks.filter((disk) => disk.serial === undefined);
     if (serial === undefined || bare.length === 0 || disks.some((disk) => disk.serial === serial)) return undefined;
-    return `Talos shows no serial of ${pathsOf(bare)}: name such a disk by its wwid.`;
+    return `Talos reports no serial for ${pathsOf(bare)}: select such a disk by wwid.`;
   },
   ({ model }, disks) => {
     const cut = disks.find((disk) => disk.model !== undefined && disk.model !== model && model?.startsWith(disk.model));
-    return cut === undefined ? undefined : `Talos shows the model of ${cut.path} as ${String(cut.model)}.`;
+    return cut === undefined ? undefined : `Talos reports the model of ${cut.path} as ${String(cut.model)}.`;
   },
   ({ transport }, disks) => {
     if (transport === undefined || disks.some((disk) => disk.transport === transport)) return undefined;
-    return `None is attached by ${transport}, but by ${[...new Set(disks.map((disk) => disk.transport))].join(', ')}.`;
+    return `No disk has transport ${transport}; available: ${[...new Set(disks.map((disk) => disk.transport))].join(', ')}.`;
   },
 ];
 
-/** Why a selector fits none of these disks of a machine, and what would, as far as anybody can tell from here. */
+/** Explains why a selector matches none of these disks, and suggests a fix. */
 export function explainMisfit(selector: DiskSelector, disks: readonly Disk[]): string {
   const found = clues.flatMap((clue) => clue(selector, disks) ?? []);
-  return found.length === 0 ? 'Name the disk by its serial or wwid, as they are shown here.' : found.join(' ');
+  return found.length === 0 ? 'Select the disk by serial or wwid, as listed here.' : found.join(' ');
 }
 
-/** A selector in words: `wwid naa.5000c500a1b2c3d4`, `transport sata, minSizeGB 900`. */
+/** Formats a selector: `wwid naa.5000c500a1b2c3d4`, `transport sata, minSizeGB 900`. */
 export const renderWish = ({ except: _, ...wish }: DiskSelector): string =>
   Object.entries(wish)
     .filter(([, value]) => value !== undefined)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fewAtOnce } from './few-at-once.ts';
 
-it('lets all ask, two at a time, also when they fail', async () => {
+it('runs all requests, two at a time, even if they fail', async () => {
   const inTurn = fewAtOnce(2);
   const beside: number[] = [];
   let underWay = 0;

@@ -1,6 +1,6 @@
 /**
- * Lets so many questions be under way, and the others wait in their order. A thousand machines that are asked together hold a thousand answers in
- * memory, and run out of time while we read the first.
+ * Limits concurrent requests and queues the rest in order. Querying a thousand machines at once would hold a thousand
+ * responses in memory, and the last would time out while the first are processed.
  */
 export function fewAtOnce(most = 16): <T>(ask: () => Promise<T>) => Promise<T> {
   const waiting: (() => void)[] = [];

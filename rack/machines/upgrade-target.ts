@@ -2,10 +2,10 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { installerImage, installerSchematic } from '../../talos/index.ts';
 
-/** The system that the rack file wants on every machine. */
+/** The Talos image that the rack file specifies for every machine. */
 export interface UpgradeTarget {
   readonly version: string;
-  /** Of an Image Factory; absent for an image that is of none. */
+  /** Image Factory schematic id; absent if the image has none. */
   readonly schematic?: string;
   /** The installer image with its tag. */
   readonly image: string;
@@ -17,7 +17,7 @@ export function upgradeTarget(spec: Pick<RackSpec, 'talos'>): UpgradeTarget {
   return { version, image: installerImage(spec), ...(schematic === undefined ? {} : { schematic }) };
 }
 
-/** The system that a machine runs, as one compares it: `v1.13.9`, or `v1.13.9 with schematic 0123abcd`. */
+/** Formats a Talos image for comparison: `v1.13.9`, or `v1.13.9 with schematic 0123abcd`. */
 export const systemName = ({
   version,
   schematic,
@@ -32,8 +32,8 @@ export const systemOf = ({ version, image }: Pick<TalosObservation, 'version' | 
 });
 
 /**
- * Version and schematic are those of the rack file: an image of another schematic silently lacks extensions. Of an installer that
- * no Image Factory made only the version can be told.
+ * Whether a machine runs the target version and schematic. An image with another schematic would silently lack
+ * extensions. For an installer that is not from an Image Factory, only the version can be compared.
  */
 export function runsTarget(observation: Pick<TalosObservation, 'version' | 'image'>, target: UpgradeTarget): boolean {
   const { version, schematic } = systemOf(observation);

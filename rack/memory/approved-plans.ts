@@ -2,26 +2,26 @@ import type { JournalEntry } from '../../core/journal/journal.ts';
 import type { Memory } from '../../core/plan/step.ts';
 import type { DiskId } from '../machines/choosing/resolve-disk.ts';
 
-/** A disk that somebody agreed to have written. */
+/** A disk that the operator approved for writing. */
 export interface ApprovedDisk {
   readonly id: DiskId;
-  /** When, ISO 8601. */
+  /** Time of approval (ISO 8601). */
   readonly at: string;
-  /** What was on it, in words. */
+  /** Its contents at that time. */
   readonly found: string | undefined;
-  /** Which machine it was, and what it was to become, in words. */
+  /** The machine's identity, role and address at that time. */
   readonly machine: string | undefined;
 }
 
-/** The plan that was approved last: its digest, and what the cluster was to be (see `settingsOf`). */
+/** The last approved plan: its digest and the cluster settings (see `settingsOf`). */
 export const lastPlan = (
   entries: readonly Pick<JournalEntry, 'record'>[],
 ): { readonly plan: string; readonly settings: Memory } | undefined =>
   entries.map(({ record }) => record).findLast((record) => record.type === 'plan.approved');
 
 /**
- * The disk approved last for each machine, over all runs. An approval ends with the install that it was for: once that may
- * start again, or the machine is reset, nobody knows what has come onto the disk since.
+ * The last approved disk of each machine, across all runs. An approval covers one install. It lapses when that install
+ * is permitted again or the machine is reset, because the disk may have new data by then.
  */
 export function approvedDisks(
   entries: readonly Pick<JournalEntry, 'at' | 'record'>[],
@@ -39,14 +39,14 @@ export function approvedDisks(
   return approved;
 }
 
-/** A certificate of a machine in maintenance mode, to which its config may be sent. */
+/** A maintenance-mode certificate that a machine's config may be sent to. */
 export interface ApprovedCertificate {
   readonly fingerprint: string;
-  /** `prompt`: by a person who had the plan before his eyes. */
+  /** `prompt` means that an operator reviewed the plan interactively. */
   readonly by: string;
 }
 
-/** The certificate approved last for each machine, over all runs. */
+/** The last approved certificate of each machine, across all runs. */
 export function approvedCertificates(
   entries: readonly Pick<JournalEntry, 'record'>[],
 ): ReadonlyMap<string, ApprovedCertificate> {

@@ -47,75 +47,75 @@ async function memoryOf(settings: Memory, ...started: string[]) {
 describe('checkSettings', () => {
   it.each<[string, object]>([
     ['nothing changed', {}],
-    ['the interface that boots are served on changed', { network: { interface: 'eno2', vip: '10.0.0.9' } }],
-    ['a machine is new', { machines: [machine('a'), machine('bb'), machine('ccc')] }],
+    ['the boot interface changed', { network: { interface: 'eno2', vip: '10.0.0.9' } }],
+    ['a machine was added', { machines: [machine('a'), machine('bb'), machine('ccc')] }],
     [
-      'a machine that was not begun has another role',
+      'the role of an uninstalled machine changed',
       { machines: [machine('a'), machine('bb', { role: 'controlplane' })] },
     ],
     [
-      'the patches of a machine that was not begun changed',
+      'the patches of an uninstalled machine changed',
       { machines: [machine('a'), machine('bb', { patches: patch('x: 1') })] },
     ],
-    ['the patches of a role that no machine was begun of changed', { patches: { controlplane: patch('x: 1') } }],
-  ])('lets a run go on when %s', async (_what, change) => {
+    ['the patches of a role with no installed machine changed', { patches: { controlplane: patch('x: 1') } }],
+  ])('allows a run when %s', async (_what, change) => {
     const memory = await memoryWhere('a');
     expect(() => checkSettings(spec(change), memory)).not.toThrow();
   });
 
   it.each<[string, object, string]>([
-    ['the VIP', { network: { interface: 'eno1', vip: '10.0.0.8' } }, 'network.vip was 10.0.0.9 and is 10.0.0.8'],
-    ['the pod network', { cluster: { cni: 'flannel' } }, 'cluster.cni was none and is flannel'],
+    ['the VIP', { network: { interface: 'eno1', vip: '10.0.0.8' } }, 'network.vip changed from 10.0.0.9 to 10.0.0.8'],
+    ['the CNI', { cluster: { cni: 'flannel' } }, 'cluster.cni changed from none to flannel'],
     [
-      'the role of a machine that was begun',
+      'the role of an installed machine',
       { machines: [machine('a', { role: 'controlplane' }), machine('bb')] },
-      'machines.a.role was worker and is controlplane',
+      'machines.a.role changed from worker to controlplane',
     ],
     [
-      'the network of a machine that was begun',
+      'the network of an installed machine',
       { machines: [machine('a', { network: { mtu: 9000 } }), machine('bb')] },
-      'machines.a.network was not there and is {"mtu":9000}',
+      'machines.a.network changed from unset to {"mtu":9000}',
     ],
     [
-      'the name of a machine that was begun',
+      'the name of an installed machine',
       { machines: [machine('z'), machine('bb')] },
-      'machines.a.role was worker and is not there',
+      'machines.a.role changed from worker to unset',
     ],
     [
       'the mirrors',
       { registries: { mirrors: { '*': { endpoints: ['http://m'] } } } },
-      'registries was not there and is {',
+      'registries changed from unset to {',
     ],
     [
-      'a patch of all machines',
+      'a patch for all machines',
       { patches: { all: patch('x: 1') } },
-      'machines.a.patches.all was none and is 1 with digest',
+      'machines.a.patches.all changed from none to 1 with digest',
     ],
-    ['a patch of their role', { patches: { worker: patch('x: 1') } }, 'machines.a.patches.role was none'],
+    ['a role patch', { patches: { worker: patch('x: 1') } }, 'machines.a.patches.role changed from none'],
     [
-      'a patch of a machine that was begun',
+      'a patch of an installed machine',
       { machines: [machine('a', { patches: patch('x: 1') }), machine('bb')] },
-      'machines.a.patches.machine was none',
+      'machines.a.patches.machine changed from none',
     ],
-  ])('refuses to go on when %s changed', async (_what, change, words) => {
+  ])('rejects a run when %s changed', async (_what, change, words) => {
     const memory = await memoryWhere('a');
     expect(() => checkSettings(spec(change), memory)).toThrow(words);
   });
 
-  it('lets everything change while no machine was begun', async () => {
+  it('allows any change before the first install starts', async () => {
     const memory = await memoryWhere();
     expect(() => checkSettings(spec({ cluster: { cni: 'flannel' }, machines: [] }), memory)).not.toThrow();
   });
 
-  it('refuses a patch whose text changed, and remembers no patch itself: it may hold a secret', async () => {
+  it('detects a changed patch without storing its text, which may contain a secret', async () => {
     const before = settingsOf(spec({ patches: { all: patch('machine: { env: { TOKEN: hunter2 } }') } }));
     expect(JSON.stringify(before)).not.toContain('hunter2');
     const memory = await memoryOf(before, 'a');
     const changed = spec({ patches: { all: patch('machine: { env: { TOKEN: hunter3 } }') } });
-    expect(() => checkSettings(changed, memory)).toThrow(/machines\.a\.patches\.all was 1 with digest/);
+    expect(() => checkSettings(changed, memory)).toThrow(/machines\.a\.patches\.all changed from 1 with digest/);
   });
 
-  it('says nothing of patches to a journal from before they were remembered', async () => {
+  it('ignores patches for a journal that predates patch digests', async () => {
     const before = Object.entries(settingsOf(spec())).filter(([path]) => !path.includes('.patches.'));
     const memory = await memoryOf(Object.fromEntries(before), 'a');
     expect(() => checkSettings(spec({ patches: { all: patch('x: 1') } }), memory)).not.toThrow();
@@ -123,7 +123,7 @@ describe('checkSettings', () => {
 });
 
 describe('settingsAfter', () => {
-  it('knows of each setting whether it was brought to the machines, and forgets machines that are gone', async () => {
+  it('records only the settings that were applied, and drops machines that are gone', async () => {
     const memory = await memoryWhere('a');
     const changed = spec({ talos: { version: 'v1.14.0' }, cluster: { cni: 'flannel' }, machines: [machine('a')] });
     const settings = settingsAfter(changed, memory, (path) => path.startsWith('talos.'));
@@ -149,7 +149,7 @@ describe('settingsOf', () => {
     });
   const schematic = (of: RackSpec) => settingsOf(of)['talos.schematic'];
 
-  it('keeps no kernel argument, META value or overlay option of a schematic, and tells others from them', () => {
+  it('stores only digests of schematic kernel arguments, META values and overlay options', () => {
     const kept = schematic(built('password=canary', 'canary', 'canary'));
     expect(kept).not.toContain('canary');
     expect(kept).toContain('siderolabs/drbd');
@@ -159,12 +159,12 @@ describe('settingsOf', () => {
     expect(schematic(built('password=canary', 'canary', 'x'))).not.toBe(kept);
   });
 
-  it('remembers a rack file without an installer as ever, also for a Talos that gets another one', () => {
+  it('records the same default installer for every Talos version', () => {
     for (const version of ['v1.13.9', 'v1.14.0'])
       expect(settingsOf(spec({ talos: { version } }))['talos.installer']).toBe('ghcr.io/siderolabs/installer');
   });
 
-  it('keeps the id of a schematic as it is, and nothing where there is none', () => {
+  it('stores a schematic id unchanged, and nothing if there is no schematic', () => {
     expect(schematic(spec({ talos: { version: 'v1.13.9', schematic: 'ab' } }))).toBe('ab');
     expect(settingsOf(spec())).not.toHaveProperty(['talos.schematic']);
   });

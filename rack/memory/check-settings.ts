@@ -9,17 +9,18 @@ import type { RackMemory } from './rack-memory.ts';
 const settingsChanged = defineFault<{ changes: readonly string[] }>('installer/settings-changed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ changes }) => `The rack file says something else than when the install began: ${changes.join('; ')}`,
-  state: () => 'Nothing was started. Machines that are installed have the old settings; others would get the new ones.',
+  title: ({ changes }) => `The rack file has changed since the install started: ${changes.join('; ')}`,
+  state: () => 'Nothing was started. Installed machines have the old settings, and the others would get the new ones.',
   remedy: () =>
-    'rackwright diff says what each machine that runs is to become, and which command brings it there. Or put the old values back.',
+    'Run rackwright diff to see the drift on each running machine and the command that applies it, or restore the old values.',
 });
 
-/** What all machines of a cluster must agree on, and what each machine that is installed was told, by path. */
+/** The cluster-wide and per-machine settings to record in the journal, keyed by path. */
 export function settingsOf(spec: RackSpec): Memory {
   const { talos, kubernetes, network, cluster, registries, machines } = spec;
   const { interface: _, trustedBecause: __, ...addresses } = network;
-  // What is remembered of a rack file without an installer, whichever one its Talos then gets: journals are compared with it.
+  // Always record the plain installer as the default, whichever one the Talos version uses: existing journals are
+  // compared with this value.
   const installer = talos.schematic === undefined ? { installer: plainInstaller } : {};
   const shared = {
     talos: { ...installer, ...talos, schematic: schematicOf(talos) },
@@ -37,7 +38,7 @@ export function settingsOf(spec: RackSpec): Memory {
       [`machines.${name}.address`, address] as const,
       ...patchesOf(spec, machine),
       ...(network === undefined ? [] : [[`machines.${name}.network`, textOf(network)] as const]),
-      // A chosen machine is in no file: what says which one it was is remembered here.
+      // A machine selected by a class is not in the rack file, so its identity is recorded here.
       ...(isChosen === true ? [[`machines.${name}.chosen`, textOf({ class: of, mac })] as const] : []),
     ];
   });
@@ -45,7 +46,7 @@ export function settingsOf(spec: RackSpec): Memory {
   return Object.fromEntries([...lines.filter(([, value]) => value !== 'undefined'), ...mirrors, ...own]);
 }
 
-/** A patch may hold a secret: of each layer only the digest is remembered. */
+/** Records only a digest of each patch layer, because a patch may contain a secret. */
 function patchesOf(spec: RackSpec, machine: MachineSpec): (readonly [string, string])[] {
   return Object.entries(patchLayersOf(spec, machine)).map(([layer, patches]) => {
     const digest = digestOf(patches.map(({ text }) => text));
@@ -54,7 +55,7 @@ function patchesOf(spec: RackSpec, machine: MachineSpec): (readonly [string, str
   });
 }
 
-/** Keys of a schematic whose values an operator writes as they please: of those, too, only the digest is remembered. */
+/** Free-form schematic keys. These too are recorded only as digests. */
 const freeKeys: ReadonlySet<string> = new Set(['extraKernelArgs', 'meta', 'options']);
 
 function schematicOf({ schematic }: RackSpec['talos']): string | undefined {
@@ -66,14 +67,14 @@ function schematicOf({ schematic }: RackSpec['talos']): string | undefined {
 
 const digestOf = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 
-/** Lists of texts are written as ever; what did not exist before is JSON. */
+/** String lists are comma-joined, for compatibility with existing journals. Other non-string values are JSON. */
 function textOf(value: unknown): string {
   if (Array.isArray(value) && value.every((one) => typeof one === 'string')) return value.join();
   if (value === undefined) return 'undefined';
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** What a cluster is after a command that has brought some settings of the rack file to it: the others are as they were. */
+/** The settings after a command applied some of them: those come from the rack file, and the rest stay as recorded. */
 export function settingsAfter(
   spec: RackSpec,
   { lastPlan }: Pick<RackMemory, 'lastPlan'>,
@@ -90,19 +91,19 @@ export function settingsAfter(
   );
 }
 
-/** `network` of `cp-1`, when a path is about one machine. */
+/** Splits a per-machine path into the machine name (`cp-1`) and key (`network`). */
 export function machineOf(path: string): { readonly name: string; readonly key: string } | undefined {
   const [, name, key] = /^machines\.([^.]+)\.([^.]+)/.exec(path) ?? [];
   return name === undefined || key === undefined ? undefined : { name, key };
 }
 
-/** What no machine can have otherwise than the cluster that it joins. */
+/** Whether a setting is immutable, so that a joining machine must have the cluster's value. */
 export const isForLife = (path: string): boolean =>
   /^(network\.vip|cluster\.(cni|podSubnet|serviceSubnet|dnsDomain))$/.test(path);
 
 /**
- * Refuses a rack file that contradicts what an install under way, or finished, was begun with: half of the machines would
- * get the one, half the other. Machines that were not begun may change; `isFixed` names the paths that may not. Fault
+ * Rejects a rack file that contradicts the settings of a started or finished install, which would leave the machines
+ * inconsistent. Machines whose install has not started may change. `isFixed` selects the paths to check. Fault:
  * `installer/settings-changed`.
  */
 export function checkSettings(
@@ -118,12 +119,12 @@ export function checkSettings(
   const now = settingsOf(spec);
   const matters = (path: string) => {
     const of = machineOf(path);
-    // A journal of before patches were remembered says nothing of them.
+    // Older journals have no patch digests.
     if (of?.key === 'patches' && !(path in before)) return false;
     return of === undefined ? anybody : begun(of.name);
   };
   const changes = [...new Set([...Object.keys(before), ...Object.keys(now)])]
     .filter((path) => matters(path) && isFixed(path) && before[path] !== now[path])
-    .map((path) => `${path} was ${before[path] ?? 'not there'} and is ${now[path] ?? 'not there'}`);
+    .map((path) => `${path} changed from ${before[path] ?? 'unset'} to ${now[path] ?? 'unset'}`);
   if (changes.length > 0) throw settingsChanged({ changes });
 }

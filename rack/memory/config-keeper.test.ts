@@ -21,25 +21,25 @@ async function keeper() {
   return { journal, memory, keep };
 }
 
-describe('what a machine was told', () => {
-  it('is remembered without any value of it', async () => {
+describe('last applied config', () => {
+  it('is recorded without any of its values', async () => {
     const { journal, keep } = await keeper();
     await keep('a', { config: config('1'), running: '' });
     expect(JSON.stringify(journal.entries)).not.toMatch(/hunter2|"1"|worker/);
   });
 
   it.each([
-    { what: 'what was sent', runs: config('2'), isElsewhere: false },
-    { what: 'what was there before, because it never arrived', runs: config('1'), isElsewhere: false },
+    { what: 'the sent value', runs: config('2'), isElsewhere: false },
+    { what: 'the previous value, because the config never arrived', runs: config('1'), isElsewhere: false },
     { what: 'another value', runs: config('3'), isElsewhere: true },
     { what: 'no value', runs: 'machine:\n  type: worker\n', isElsewhere: true },
-  ])('tells who changed it where there is $what', async ({ runs, isElsewhere }) => {
+  ])('detects an external change when the machine has $what', async ({ runs, isElsewhere }) => {
     const { memory, keep } = await keeper();
     await keep('a', { config: config('2'), running: config('1') });
     expect(isChangedElsewhere(place, digests(runs), memory.sentConfig('a')!)).toBe(isElsewhere);
   });
 
-  it('is not what somebody else had changed when only another value was mended', async () => {
+  it('does not adopt an external change when only another value was applied', async () => {
     const { memory, keep } = await keeper();
     await keep('a', { config: config('1'), running: '' });
     const theirs = config('3');

@@ -6,13 +6,13 @@ import type { ClusterSecrets } from './sealed/cluster-secrets.ts';
 
 interface Sending {
   readonly config: string;
-  /** What the machine has; empty for nothing. */
+  /** The machine's running config; empty if it has none. */
   readonly running: string;
-  /** All but what it changes is as it runs, whoever made it so. */
+  /** A partial update: all other values are copied from the running config, whatever their origin. */
   readonly isPart?: true;
 }
 
-/** Remembers what a machine is told, right before it is. */
+/** Records a machine config right before it is sent. */
 export type KeepConfig = (machine: string, sending: Sending) => Promise<void>;
 
 export const configKeeper =

@@ -9,12 +9,12 @@ const installed: JournalRecord = { type: 'step.started', step: 'install/cp-2', m
 const frozen: JournalRecord = { type: 'machine.frozen', machine: 'cp-2', reason: 'it boots in circles' };
 
 describe('decideRelease', () => {
-  it('means the removed machine by its name while no other one has got that', () => {
+  it('resolves a name to the removed machine while no other machine has that name', () => {
     expect(decideRelease(entriesOf(removed('mac-2', 'mac-22')), 'cp-2')).toEqual(['mac-2', 'mac-22']);
     expect(decideRelease(entriesOf(removed('mac-2')), 'cp-3')).toBeUndefined();
   });
 
-  it('means the frozen machine that has the name now, and never the removed one, however often it is given', () => {
+  it('always resolves a reused name to the frozen machine, never to the removed one', () => {
     const entries = entriesOf(removed('mac-2'), installed, frozen);
     expect(decideRelease(entries, 'cp-2')).toEqual([]);
     entries.push(...entriesOf({ type: 'machine.released', machine: 'cp-2', reason: 'boot order', macs: [] }));
@@ -22,14 +22,14 @@ describe('decideRelease', () => {
     expect(decideRelease(entries, 'cp-2', 'mac-2')).toEqual(['mac-2']);
   });
 
-  it('means the last one of several that were removed under a name, and each by its address', () => {
+  it('resolves a name to the last machine removed under it, and a MAC address to any of them', () => {
     const entries = entriesOf(removed('mac-2'), installed, removed('mac-9'));
     expect(decideRelease(entries, 'cp-2')).toEqual(['mac-9']);
     expect(decideRelease(entries, 'cp-2', 'mac-2')).toEqual(['mac-2']);
     expect(decideRelease(entries, 'cp-2', 'mac-7')).toBeUndefined();
   });
 
-  it('means a machine that was frozen and then removed as the removed one', () => {
+  it('treats a machine that was frozen and then removed as removed', () => {
     expect(decideRelease(entriesOf(frozen, removed('mac-2')), 'cp-2')).toEqual(['mac-2']);
   });
 });

@@ -3,9 +3,9 @@ import { frozenMachines } from './frozen-machines.ts';
 import { removedMachines } from './removed-machines.ts';
 
 /**
- * Which machine is given free by its name: the MAC addresses of the removed one, none for the one that is frozen, `undefined`
- * when nobody is held. A name means the machine that has it now: one that was removed and whose name another one got
- * since is only meant by a MAC address.
+ * Decides which machine a release applies to. Returns the MAC addresses of a removed machine, an empty list for a
+ * frozen one, or `undefined` if none is held. A name refers to its current holder, so a removed machine whose name was
+ * reused can be released only by MAC address.
  */
 export function decideRelease(
   entries: readonly Pick<JournalEntry, 'at' | 'record'>[],

@@ -4,14 +4,14 @@ import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { emptyStepId, etcdRestore, releaseStepId, restoreStepId } from './etcd-restore.ts';
 
-it('a restore goes on from when a machine is told to begin until the controllers are released, and the next one knows nothing of it', async () => {
+it('tracks a restore from bootstrap until the controllers are released, and starts the next one clean', async () => {
   const journal = await Journal.open('journal.jsonl', { files: new MemoryFiles(), clock: new VirtualClock() });
   const restore = etcdRestore(journal);
   const stageAfter = async (type: 'step.started' | 'step.confirmed', step: string) => {
     await journal.append({ type, step, ...(step === restoreStepId ? { memory: { machine: 'cp-1' } } : {}) });
     return restore.stage();
   };
-  // It had no data, so that its step was never started.
+  // It had no data, so its step never started.
   expect(await stageAfter('step.confirmed', emptyStepId('cp-1'))).toBeUndefined();
   expect(await stageAfter('step.started', restoreStepId)).toBe('told');
   expect(restore.begunOn()).toBe('cp-1');

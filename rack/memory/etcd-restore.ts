@@ -1,24 +1,25 @@
 import type { Journal } from '../../core/journal/journal.ts';
 import { forgetSteps } from './forget-steps.ts';
 
-/** The step that begins etcd anew from a backup. */
+/** The step that bootstraps etcd from a backup. */
 export const restoreStepId = 'restore-etcd';
-/** The step in which a control plane gives up what it has of the old etcd. */
+/** The step that wipes the old etcd data on a control plane. */
 export const emptyStepId = (name: string) => `empty-etcd/${name}`;
 
 /** The last step of a restore. */
 export const releaseStepId = 'release-controllers';
 
-/** What is remembered of a restore, which takes away the data that would tell of it. */
+/** The journalled progress of a restore, which destroys the etcd data that would otherwise show it. */
 export interface EtcdRestore {
   /**
-   * `told`: a machine was told to begin with the backup, and whatever data control planes have from then on are new. `lives`: etcd was seen
-   * to live of it, and the controllers were not released yet. Before that a restore is only begun again, and asked for again.
+   * - `told`: a machine was told to bootstrap from the backup, so any etcd data on control planes is new.
+   * - `lives`: the restored etcd was seen running, and the controllers are not released yet.
+   * Before these stages, a restore starts from scratch and needs a new confirmation.
    */
   readonly stage: () => 'told' | 'lives' | undefined;
-  /** The machine that was told to begin with the backup, in the stage `told`. */
+  /** In the stage `told`: the machine that bootstraps from the backup. */
   readonly begunOn: () => string | undefined;
-  /** Another one may begin, as if there had been none. */
+  /** Resets the recorded progress, so that a new restore can start. */
   readonly begin: (reason: string) => Promise<void>;
 }
 

@@ -1,6 +1,6 @@
 import type { Journal } from '../../core/journal/journal.ts';
 
-/** These steps count as never begun from now on, one after another. */
+/** Marks each of these steps as never started. */
 export async function forgetSteps(
   journal: Pick<Journal, 'pastOf' | 'append'>,
   steps: readonly string[],

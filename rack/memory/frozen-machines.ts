@@ -1,7 +1,7 @@
 import type { JournalEntry, JournalRecord } from '../../core/journal/journal.ts';
 import { installStepId } from './machine-past.ts';
 
-/** The machines that are frozen, by name, and why. One that was removed from the cluster is held for that instead. */
+/** The frozen machines by name, with the reason. A machine that was then removed is held as removed instead. */
 export function frozenMachines(entries: readonly Pick<JournalEntry, 'record'>[]): ReadonlyMap<string, string> {
   const frozen = new Map<string, string>();
   for (const { record } of entries) {
@@ -11,11 +11,11 @@ export function frozenMachines(entries: readonly Pick<JournalEntry, 'record'>[])
   return frozen;
 }
 
-/** The release of a removed machine is no word on the one that has its name now. */
+/** Releasing a removed machine does not unfreeze the machine that now has its name. */
 const endsFreeze = (record: JournalRecord) =>
   record.type === 'machine.removed' || (record.type === 'machine.released' && (record.macs ?? []).length === 0);
 
-/** How often a machine asked the network for something to boot since `at`, when it was installed or released, whichever is later. */
+/** How many network boots a machine requested since `at`, the time of its last install or release. */
 export interface NetworkBoots {
   /** ISO 8601. */
   readonly at: string;

@@ -2,13 +2,16 @@ import type { Journal } from '../../core/journal/journal.ts';
 
 type Entries = Pick<Journal, 'entries'>;
 
-/** Which of these steps was started last, by whatever run; `undefined` when none ever was. */
+/** Which of these steps was started last, in any run; `undefined` if none was. */
 export function lastStarted({ entries }: Entries, steps: readonly string[]): string | undefined {
   const record = entries.findLast(({ record: one }) => one.type === 'step.started' && steps.includes(one.step))?.record;
   return record?.type === 'step.started' ? record.step : undefined;
 }
 
-/** The machine on which a step of this kind was started last, unless a run has come to its end since. `stepOf` names the step of a machine. */
+/**
+ * The machine on which a step of this kind was last started, unless a run has completed since. `stepOf` returns a
+ * machine's step id.
+ */
 export function brokenOffAt({ entries }: Entries, stepOf: (name: string) => string): string | undefined {
   const kind = stepOf('');
   for (const { record } of entries.toReversed()) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { firstHash, type JournalEntry, type JournalRecord, sealEntry } from '../../core/journal/journal-entry.ts';
 import { learnedMinutes } from './learned-minutes.ts';
 
-/** Records with the minute in which each was written. */
+/** Records, each with the minute at which it was written. */
 const journal = (...records: readonly (readonly [minute: number, record: JournalRecord])[]): readonly JournalEntry[] =>
   records.map(([minute, record], seq) =>
     sealEntry({ seq, at: new Date(Date.UTC(2026, 11, 17, 0, minute)).toISOString(), record, prev: firstHash }),
@@ -11,18 +11,18 @@ const run: JournalRecord = { type: 'run.started', rack: 'demo', command: 'upgrad
 const started = (step: string): JournalRecord => ({ type: 'step.started', step });
 const confirmed = (step: string): JournalRecord => ({ type: 'step.confirmed', step });
 
-it('learns from the journal how long each kind of step takes on this rack', () => {
+it('derives the duration of each kind of step from the journal', () => {
   const learned = learnedMinutes(
     journal(
       [0, run],
       [0, started('upgrade/cp-1')],
       [9, confirmed('upgrade/cp-1')],
-      // It only waits: it takes what has passed since its machine was back.
+      // A wait-only step is timed from when its machine came back.
       [12, confirmed('settle/cp-1')],
       [12, started('upgrade/cp-2')],
       [19, confirmed('upgrade/cp-2')],
       [20, started('upgrade/cp-3')],
-      // Somebody went home, and came back the next morning.
+      // The run was interrupted and resumed the next morning.
       [600, run],
       [601, confirmed('upgrade/cp-3')],
     ),

@@ -1,12 +1,12 @@
 import type { JournalEntry } from '../../core/journal/journal-entry.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 
-/** What machines took last counts, and not what they took before somebody changed them. */
+/** Only recent samples count, because the machines may have changed. */
 const lastOnes = 10;
 
 /**
- * How many minutes a kind of step took on this rack, as a median: `upgrade` stands for `upgrade/cp-1` and all others. From its start to
- * where it was seen to be done; of one that only waits, from what was done before it on the same machine.
+ * The median duration in minutes of each kind of step on this rack; `upgrade` covers `upgrade/cp-1` and so on. A step
+ * is timed from start to confirmation. A wait-only step is timed from the previous confirmation on the same machine.
  */
 export function learnedMinutes(entries: readonly JournalEntry[]): ReadonlyMap<string, number> {
   const spans = new Map<string, number[]>();
@@ -16,7 +16,7 @@ export function learnedMinutes(entries: readonly JournalEntry[]): ReadonlyMap<st
     const now = parseTimestamp(at);
     if (now === undefined) continue;
     if (record.type === 'run.started') {
-      // Between two runs nobody knows who was waited for.
+      // Time between runs is not step time.
       started = new Map();
       doneBefore = new Map();
     }

@@ -1,33 +1,33 @@
 import type { Memory, StepPast } from '../../core/plan/step.ts';
 import type { DiskId } from '../machines/choosing/resolve-disk.ts';
 
-/** The steps that write the disk of a machine: what the journal remembers of the machine is kept under them. */
+/** Ids of the steps that write a machine's disk. The journal records the machine's history under them. */
 export const installStepId = (name: string) => `install/${name}`;
 export const resetStepId = (name: string) => `reset/${name}`;
 export const upgradeStepId = (name: string) => `upgrade/${name}`;
 export const rollbackStepId = (name: string) => `rollback/${name}`;
-/** Changes no disk, and takes the machine down all the same when it has to boot. */
+/** Applies a machine config. It writes no disk, but takes the machine down if a reboot is needed. */
 export const settingsStepId = (name: string) => `settings/${name}`;
 
-/** What is remembered of the moment in which a machine was told to install or reset itself. */
+/** What is journalled when a machine is told to install or reset. */
 export interface ToldMachine {
-  /** The boot that it was in. */
+  /** The boot that it was in at the time. */
   readonly bootMark?: string | undefined;
   /** The disk that is written. */
   readonly disk?: DiskId | undefined;
-  /** By which it is known again, also under another name. */
+  /** Identifies the machine later, even under another name. */
   readonly macs: readonly string[];
 }
 
 export interface MachinePast extends ToldMachine {
-  /** It was begun, and nobody has seen how it ended. */
+  /** The step was started and its outcome is unknown. */
   readonly isUncertain: boolean;
-  /** It was seen to be done. */
+  /** The step was confirmed as done. */
   readonly isConfirmed: boolean;
   readonly isBegun: boolean;
 }
 
-/** What the past of such a step says; the other direction is `encodeTold`. */
+/** Decodes the history of such a step. The inverse is `encodeTold`. */
 export function decodeMachinePast({ uncertain, confirmed, memory }: StepPast): MachinePast {
   const { bootMark, disk } = memory ?? {};
   return {
@@ -40,7 +40,7 @@ export function decodeMachinePast({ uncertain, confirmed, memory }: StepPast): M
   };
 }
 
-/** Journals of the first releases have one address, under another key. */
+/** The oldest journals have a single MAC address, under the key `mac`. */
 export const decodeMacs = (memory: Memory | undefined): readonly string[] =>
   (memory?.['macs'] ?? memory?.['mac'] ?? '').split(' ').filter((mac) => mac !== '');
 

@@ -26,17 +26,17 @@ import type { SentConfig } from './sent-config.ts';
 import { unfinishedDisk } from './unfinished-disk.ts';
 
 /**
- * What is remembered of a rack, because no machine can tell it. Everybody reads and writes it here and nowhere else: where it is
- * kept (the journal, on one computer) is nobody else's business.
+ * The state of a rack that cannot be read from its machines. All access goes through this interface, which hides where
+ * it is stored (the local journal).
  */
 export interface RackMemory {
   readonly installOf: (machine: string) => MachinePast;
   readonly resetOf: (machine: string) => MachinePast;
   readonly upgradeOf: (machine: string) => MachinePast;
-  /** etcd was seen to have begun: there is a cluster that has something to lose. */
+  /** etcd bootstrap was confirmed, so there is a cluster with data to lose. */
   readonly hasCluster: () => boolean;
   readonly hasKeys: () => boolean;
-  /** A volume of the usual pool was seen to work. */
+  /** A test volume in the default pool was verified. */
   readonly hasVolumes: () => boolean;
   readonly restore: EtcdRestore;
   readonly lastPlan: () => { readonly plan: string; readonly settings: Memory } | undefined;
@@ -44,43 +44,44 @@ export interface RackMemory {
   readonly approvedCertificates: () => ReadonlyMap<string, ApprovedCertificate>;
   /** See `unfinishedDisk`. */
   readonly unfinishedDisk: (machine: string) => DiskId | undefined;
-  /** What a machine was told last; `undefined` when that was before this was remembered, or not from here. */
+  /** The last config sent to a machine; `undefined` if it was sent from elsewhere or before configs were recorded. */
   readonly sentConfig: (machine: string) => SentConfig | undefined;
   readonly removedMachines: () => readonly RemovedMachine[];
   readonly findRemoved: (macs: readonly string[]) => RemovedMachine | undefined;
-  /** By name, with the reason. */
+  /** Keyed by name, with the reason. */
   readonly frozenMachines: () => ReadonlyMap<string, string>;
   readonly networkBootsOf: (machine: string) => NetworkBoots | undefined;
   /** See `decideRelease`. */
   readonly decideRelease: (machine: string, mac?: string) => readonly string[] | undefined;
 
   readonly keepApproval: (approval: Omit<Extract<JournalRecord, { type: 'plan.approved' }>, 'type'>) => Promise<void>;
-  /** Which failed checks the operator went on against, with what was observed and why. */
+  /** Records the overridden checks, with what was observed and the operator's reason. */
   readonly keepOverrides: (checks: readonly CheckResult[]) => Promise<void>;
   /**
-   * What lies where on a disk that is about to be written: partitions with their places, types and UUIDs, what was on them with its
-   * UUID. For whoever finds out that it was the wrong disk (docs/runbooks/wrong-disk.md); an empty disk is not noted.
+   * Records the layout of a disk that is about to be overwritten: partition offsets, types and UUIDs, and the UUIDs of
+   * their contents. It helps recovery if it was the wrong disk (docs/runbooks/wrong-disk.md). A blank disk is not
+   * recorded.
    */
   readonly keepDisk: (machine: string, disk: Disk, id: DiskId) => Promise<void>;
   readonly keepConfig: (machine: string, sent: SentConfig) => Promise<void>;
-  /** The machine is not installed any more, and may be installed anew. */
+  /** Marks the machine as not installed, so that it can be installed again. */
   readonly forgetInstall: (machine: string, reason: string) => Promise<void>;
-  /** An installed machine may be reset, though it was before. */
+  /** Allows another reset of an installed machine. */
   readonly allowReset: (machine: string, reason: string) => Promise<void>;
-  /** A machine may be upgraded, though it was before. */
+  /** Allows another upgrade of a machine. */
   readonly allowUpgrade: (machine: string, reason: string) => Promise<void>;
-  /** A machine may go back to its other system, though it did before. */
+  /** Allows another rollback of a machine. */
   readonly allowRollback: (machine: string, reason: string) => Promise<void>;
-  /** The cluster forgets it while it is silent: it gets nothing to boot until an operator releases it. */
+  /** Records that an unreachable machine was removed. It is not network-booted until an operator releases it. */
   readonly keepRemoval: (machine: string, macs: readonly string[]) => Promise<void>;
   readonly keepNetworkBoot: (machine: string, mac: string) => Promise<void>;
-  /** It gets no answer any more until an operator releases it. */
+  /** Ignores the machine's boot requests until an operator releases it. */
   readonly freeze: (machine: string, reason: string) => Promise<void>;
-  /** `macs`: of the removed machine that is meant; none: the frozen one is. */
+  /** `macs` identifies a removed machine; an empty list releases the frozen one. */
   readonly release: (machine: string, reason: string, macs: readonly string[]) => Promise<void>;
 }
 
-/** The last step of trying a volume. */
+/** The last step of the volume test. */
 export const volumeProvenStepId = 'volume/removed';
 
 export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append'>): RackMemory {

@@ -12,10 +12,9 @@ import { removedFinder } from './removed-machines.ts';
 const chosen = z.object({ class: z.string(), mac: z.string() });
 
 /**
- * The rack file with the machines that its classes had chosen when the last plan was approved: which ones those were no
- * machine can tell any more, since what was chosen by may have changed. A class that is gone takes its machines along.
- * One that was removed while it was silent has left its place to another one; it is recalled only `withRemoved`, for a
- * removal that was interrupted and goes on.
+ * Restores the machines that classes had selected when the last plan was approved. The selection cannot be recomputed,
+ * because the facts behind it may have changed. Machines of a deleted class are dropped. A machine removed while
+ * unreachable has given up its slot and is restored only `withRemoved`, to resume an interrupted removal.
  */
 export function recallMachines(
   spec: RackSpec,
@@ -31,14 +30,14 @@ export function recallMachines(
     const of = was === undefined ? undefined : spec.classes?.[was.class];
     if (name === undefined || was === undefined || mac === undefined || address === undefined) return [];
     if (of?.selector === undefined || spec.machines.some((machine) => machine.name === name)) return [];
-    // By its MAC address: its name may be another machine's by now.
+    // Match by MAC address, because the name may have been reused.
     if (!withRemoved && memory.findRemoved([mac]) !== undefined) return [];
     return [{ ...resolveMachineClass({ name, class: was.class, mac, address }, of), isChosen: true }];
   });
   return recalled.length === 0 ? spec : { ...spec, machines: [...spec.machines, ...recalled] };
 }
 
-/** The rack file as the commands of a day see it: with the machines that its classes chose, read from the journal of its rack. */
+/** Returns the rack file as day-2 commands see it, including the class-selected machines recorded in the journal. */
 export async function recallRackFile(
   rackFile: RackFile,
   stateDirectory: string,

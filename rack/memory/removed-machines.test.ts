@@ -16,7 +16,7 @@ const installed = (name: string, macs: string): JournalRecord => ({
 });
 
 describe('removedMachines', () => {
-  it('holds a machine by each of its MAC addresses, and not another one that got its name', () => {
+  it('holds a machine by each of its MAC addresses, but not a machine that reuses its name', () => {
     const entries = entriesOf(removed, installed('cp-2', 'mac-9'));
     const find = removedFinder({ entries });
     expect([find(['mac-22'])?.name, find(['mac-9'])]).toEqual(['cp-2', undefined]);
@@ -26,10 +26,10 @@ describe('removedMachines', () => {
   });
 
   it.each<[string, JournalRecord]>([
-    ['an operator has released it', { type: 'machine.released', machine: 'cp-2', reason: 'its disk is empty' }],
-    ['it is released by a MAC address', { type: 'machine.released', machine: 'cp-2', reason: '', macs: ['mac-22'] }],
-    ['it is installed anew', installed('cp-4', 'mac-2')],
-  ])('holds it no more once %s', (_what, record) => {
+    ['an operator releases it', { type: 'machine.released', machine: 'cp-2', reason: 'its disk is empty' }],
+    ['it is released by MAC address', { type: 'machine.released', machine: 'cp-2', reason: '', macs: ['mac-22'] }],
+    ['it is reinstalled', installed('cp-4', 'mac-2')],
+  ])('stops holding it once %s', (_what, record) => {
     expect(removedMachines(entriesOf(removed, record))).toEqual([]);
     expect(removedMachines(entriesOf(removed, record, removed))).toHaveLength(1);
   });
@@ -38,24 +38,24 @@ describe('removedMachines', () => {
     ['is removed', { type: 'machine.removed', machine: 'cp-2', macs: ['mac-9'] }],
     ['was frozen and is released', { type: 'machine.released', machine: 'cp-2', reason: 'boot order', macs: [] }],
     ['was removed and is released', { type: 'machine.released', machine: 'cp-2', reason: 'wiped', macs: ['mac-9'] }],
-  ])('still holds it when another one that got its name %s', (_what, record) => {
+  ])('still holds it when a machine that reuses its name %s', (_what, record) => {
     const entries = entriesOf(removed, installed('cp-2', 'mac-9'), record);
     expect(removedFinder({ entries })(['mac-2'])).toMatchObject({ name: 'cp-2', isReplaced: true });
   });
 
-  it('knows it by every address that it ever had when it is removed again', () => {
+  it('retains all its MAC addresses when it is removed again', () => {
     const again: JournalRecord = { type: 'machine.removed', machine: 'cp-4', macs: ['mac-22', 'mac-23'] };
     const find = removedFinder({ entries: entriesOf(removed, again) });
     expect(['mac-2', 'mac-22', 'mac-23'].map((mac) => find([mac])?.name)).toEqual(['cp-2', 'cp-4', 'cp-4']);
     expect(removedMachines(entriesOf(removed, removed))).toHaveLength(1);
   });
 
-  it('says the whole command that releases it, by its name alone as long as that means nobody else', () => {
+  it('prints the release command, without --mac while the name is unambiguous', () => {
     const [one] = removedMachines(entriesOf(removed));
     expect(whyRemoved(one!)).toMatch(/, then rackwright node release cp-2 RACKFILE --reason WHY$/);
   });
 
-  it('knows the same of them, and of who is frozen, when the journal is compacted', () => {
+  it('preserves removed and frozen machines across journal compaction', () => {
     const name = fc.constantFrom('cp-2', 'cp-3');
     const macs = fc.subarray(['mac-1', 'mac-2', 'mac-3'], { minLength: 1 });
     const record: fc.Arbitrary<JournalRecord> = fc.oneof(
@@ -87,7 +87,7 @@ describe('removedMachines', () => {
     );
   });
 
-  it('learns of one that is removed meanwhile, and forgets nothing when the journal is compacted', () => {
+  it('picks up later removals and survives journal compaction', () => {
     const entries = entriesOf({ type: 'run.ended', outcome: 'done' });
     const find = removedFinder({ entries });
     expect(find(['mac-2'])).toBeUndefined();
@@ -101,11 +101,11 @@ describe('removedMachines', () => {
 describe('macsToHold', () => {
   const earlier = removedMachines(entriesOf(removed));
 
-  it('leaves out those of a machine that had the name before, which a later release must not free', () => {
+  it('excludes the MAC addresses of an earlier holder of the name, which a later release must not free', () => {
     expect(macsToHold(['mac-2', 'mac-9'], earlier)).toEqual(['mac-9']);
   });
 
-  it('tells all of them again of a machine whose removal a kill had cut short', () => {
+  it('returns all MAC addresses of a machine whose removal was interrupted', () => {
     expect(macsToHold(['mac-2', 'mac-22'], earlier)).toEqual(['mac-2', 'mac-22']);
   });
 });

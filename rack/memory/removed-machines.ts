@@ -1,21 +1,21 @@
 import type { JournalEntry } from '../../core/journal/journal.ts';
 import { decodeMacs } from './machine-past.ts';
 
-/** A machine that the cluster forgot while it was silent: what is on its disk still takes it for a member. */
+/** A machine that was removed from the cluster while unreachable. Its disk still has its old membership. */
 export interface RemovedMachine {
   readonly name: string;
   readonly macs: readonly string[];
-  /** When, ISO 8601. */
+  /** Time of removal (ISO 8601). */
   readonly at: string;
-  /** Another machine was installed, or removed, under its name since: the name alone does not mean this one any more. */
+  /** Another machine has since been installed or removed under its name, so the name no longer identifies it. */
   readonly isReplaced: boolean;
 }
 
 type Entry = Pick<JournalEntry, 'at' | 'record'>;
 
 /**
- * The machines that were removed while they were silent, and neither released by an operator nor installed anew since. They
- * are known by their MAC addresses: their name may be another machine's by now.
+ * The machines that were removed while unreachable and not released or reinstalled since. They are identified by MAC
+ * address, because names can be reused.
  */
 export const removedMachines = (entries: readonly Entry[]): readonly RemovedMachine[] => entries.reduce(learn, []);
 
@@ -23,7 +23,7 @@ function learn(removed: readonly RemovedMachine[], { at, record }: Entry): reado
   const without = (gone: readonly string[]) => removed.filter(({ macs }) => !macs.some((mac) => gone.includes(mac)));
   if (record.type === 'machine.removed') {
     const { machine: name, macs } = record;
-    // The same one once more; of one that was known by another address, too, that is remembered as well.
+    // Replace an earlier record of the same machine, unless it lists a MAC address that this one lacks.
     const others = removed.filter((one) => !one.macs.every((mac) => macs.includes(mac)));
     return [...replaced(others, name), { name, macs, at, isReplaced: false }];
   }
@@ -40,13 +40,13 @@ function learn(removed: readonly RemovedMachine[], { at, record }: Entry): reado
 const replaced = (removed: readonly RemovedMachine[], by: string) =>
   removed.map((one) => (one.name === by ? { ...one, isReplaced: true } : one));
 
-/** Finds the removed machine that has any of some MAC addresses; each entry of the journal is looked at once. */
+/** Builds a lookup of removed machines by MAC address. It reads each journal entry only once. */
 export function removedFinder(journal: { readonly entries: readonly Entry[] }) {
   let known: readonly RemovedMachine[] = [];
   let seen = 0;
   return (macs: readonly string[]): RemovedMachine | undefined => {
     const { entries } = journal;
-    // A journal that was compacted meanwhile begins anew.
+    // Start over if the journal was compacted.
     if (entries.length < seen) [known, seen] = [[], 0];
     for (const entry of entries.slice(seen)) known = learn(known, entry);
     seen = entries.length;
@@ -54,14 +54,14 @@ export function removedFinder(journal: { readonly entries: readonly Entry[] }) {
   };
 }
 
-/** Why such a machine gets nothing to boot and is not taken back, in words. */
+/** Explains why a removed machine is neither network-booted nor readmitted. */
 export const whyRemoved = ({ name, macs, at, isReplaced }: RemovedMachine): string =>
-  `it was removed from the cluster as ${name} while it was silent (${at}), and its disk still takes it for a member: ` +
+  `it was removed from the cluster as ${name} while unreachable (${at}), and its disk still has the old membership: ` +
   `wipe its disk, then rackwright node release ${name} RACKFILE${isReplaced ? ` --mac ${macs[0] ?? ''}` : ''} --reason WHY`;
 
 /**
- * Of the MAC addresses that a machine may have, those that are not of one that had its name before and was removed. All of
- * them when none is left: then it is itself that was removed, and a kill came before that was done.
+ * Filters out the MAC addresses of a removed earlier holder of the name. If none remain, returns all: the removed
+ * machine is this one, and its removal was interrupted.
  */
 export function macsToHold(macs: readonly string[], removed: readonly RemovedMachine[]): readonly string[] {
   const own = macs.filter((mac) => !removed.some((one) => one.macs.includes(mac)));

@@ -1,14 +1,17 @@
 import type { Memory } from '../../core/plan/step.ts';
 import { type ConfigChange, placeOf } from '../../talos/index.ts';
 
-/** What a machine was told last: of each value of its config only a digest, by its place. */
+/** The last config sent to a machine, as a digest of each value, keyed by path. */
 export interface SentConfig {
   readonly values: Memory;
-  /** What was there before, where that was another value, since a config may not have arrived; empty where there was none. */
+  /**
+   * Digests of the previous values that differed, in case the config never arrived. An empty string means no previous
+   * value.
+   */
   readonly replaced: Memory;
 }
 
-/** Whether a value that runs is none that we have sent: somebody has changed it on the machine. `now`: digests of what runs. */
+/** Whether a running value was changed outside Rackwright. `now` holds the digests of the running config. */
 export function isChangedElsewhere(
   change: Pick<ConfigChange, 'document' | 'path'>,
   now: Memory,

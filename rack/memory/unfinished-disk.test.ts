@@ -7,12 +7,12 @@ const permitted: JournalRecord = { type: 'step.permitted', step: 'install/cp-1',
 const ended = (step: string): JournalRecord => ({ type: 'step.confirmed', step });
 
 it.each<[string, JournalRecord[], string | undefined]>([
-  ['an install that was begun', [begun], 'serial S1'],
-  ['one that may be begun again', [begun, permitted], 'serial S1'],
-  ['one beside another machine that is done', [begun, ended('install/cp-2')], 'serial S1'],
-  ['one that is done', [begun, ended('install/cp-1')], undefined],
-  ['one that was done and reset', [begun, ended('install/cp-1'), permitted, ended('reset/cp-1')], undefined],
-  ['one whose disk was wiped since', [begun, permitted, ended('wipe/cp-1')], undefined],
+  ['a started install', [begun], 'serial S1'],
+  ['an install that may be retried', [begun, permitted], 'serial S1'],
+  ['an install next to a finished one on another machine', [begun, ended('install/cp-2')], 'serial S1'],
+  ['a finished install', [begun, ended('install/cp-1')], undefined],
+  ['an install that was finished and reset', [begun, ended('install/cp-1'), permitted, ended('reset/cp-1')], undefined],
+  ['an install whose disk was wiped since', [begun, permitted, ended('wipe/cp-1')], undefined],
   ['a machine that was never installed', [ended('secrets')], undefined],
 ])('the unfinished disk of %s', (_what, records, disk) => {
   const entries = records.map((record) => ({ record }));

@@ -3,8 +3,8 @@ import type { DiskId } from '../machines/choosing/resolve-disk.ts';
 import { installStepId, resetStepId } from './machine-past.ts';
 
 /**
- * The disk on which an install of this machine was begun that nobody has seen to end: what is on it is the start of that
- * install, since the operator gave up what was there before. Whatever came onto it after a reset or a wipe is somebody else's.
+ * The disk of a started but unconfirmed install. Its contents are from that install, because the operator approved
+ * losing the earlier ones. After a reset or wipe, any new contents count as foreign data again.
  */
 export function unfinishedDisk(entries: readonly Pick<JournalEntry, 'record'>[], machine: string): DiskId | undefined {
   const install = installStepId(machine);

@@ -57,27 +57,27 @@ async function desk(flags: Partial<Approval> = {}, answer: 'yes' | 'no' = 'no') 
 }
 
 describe('approvePlan', () => {
-  it('asks, and remembers the yes with the disk and what was on it', async () => {
+  it('prompts and records the approval with the disk and its contents', async () => {
     const { approve, asked, journal } = await desk({}, 'yes');
     expect([...(await approve(blank))]).toEqual([['cp-1', 'serial S1']]);
     expect(asked).toEqual([[]]);
     expect(journal.entries[0]?.record).toMatchObject({ disks: { 'cp-1': 'serial S1' }, found: { 'cp-1': 'nothing' } });
   });
 
-  it('writes nothing without a yes', async () => {
+  it('records nothing without approval', async () => {
     const { approve, journal } = await desk();
     await expect(approve(blank)).rejects.toMatchObject({ code: 'installer/not-approved', exitCode: 3 });
     expect(journal.entries).toEqual([]);
   });
 
-  it('says what is given up where no data is lost', async () => {
+  it('names the irreversible action when no disk is wiped', async () => {
     const { approval } = await desk({ yes: true });
     await expect(askApproval(view, ['cp-1'], approval, 'gives up')).rejects.toThrow(
       'The plan was not approved: it gives up cp-1',
     );
   });
 
-  it('lets the name of the rack stand for no machine that is given up', async () => {
+  it('does not accept the rack name as confirmation for giving up a machine', async () => {
     const { approval } = await desk({ yes: true, confirm: ['lab'] });
     await expect(askApproval(view, ['cp-1'], approval, 'gives up')).rejects.toMatchObject({
       code: 'installer/not-approved',
@@ -88,17 +88,17 @@ describe('approvePlan', () => {
 
   it.each<[string, Partial<Approval>, typeof blank, (readonly string[])[]]>([
     ['--yes is enough for blank disks', { yes: true }, blank, []],
-    ['--yes is not enough for the loss of data', { yes: true }, full, [['cp-1']]],
-    ['--confirm with another name is not either', { yes: true, confirm: ['lob'] }, full, [['cp-1']]],
-    ['--yes with --confirm is', { yes: true, confirm: ['lab'] }, full, []],
-    ['--confirm alone leaves the question', { confirm: ['lab'] }, full, [[]]],
+    ['--yes is not enough for data loss', { yes: true }, full, [['cp-1']]],
+    ['--confirm with the wrong name is not enough', { yes: true, confirm: ['lob'] }, full, [['cp-1']]],
+    ['--yes with --confirm is enough', { yes: true, confirm: ['lab'] }, full, []],
+    ['--confirm alone still prompts', { confirm: ['lab'] }, full, [[]]],
   ])('%s', async (_what, flags, disks, questions) => {
     const { approve, asked } = await desk(flags, 'yes');
     await approve(disks);
     expect(asked).toEqual(questions);
   });
 
-  it('does not ask again for what was approved, and does when anything about it has changed', async () => {
+  it('prompts again only if something about the approved disk has changed', async () => {
     const { approve, asked } = await desk({}, 'yes');
     await approve(blank);
     await approve(blank);
@@ -116,7 +116,7 @@ describe('approvePlan', () => {
     ['MAC address', { macs: ['52:54:00:00:00:09'] }],
     ['address', { address: '10.0.0.99' }],
     ['role', { role: 'worker' }],
-  ])('asks again when the name is that of a machine with an equal disk and another %s', async (_what, other) => {
+  ])('prompts again for a machine with the same name and disk but a different %s', async (_what, other) => {
     const { approve, asked } = await desk({}, 'yes');
     await approve(full);
     await approve(full, { ...view, digest: 'e', machines: [{ ...planned, ...other }] });
@@ -124,9 +124,9 @@ describe('approvePlan', () => {
   });
 
   it.each<[string, JournalRecord]>([
-    ['its install may start again', { type: 'step.permitted', step: 'install/cp-1', reason: 'cp-1 is reset' }],
+    ['its install is permitted again', { type: 'step.permitted', step: 'install/cp-1', reason: 'cp-1 is reset' }],
     ['the machine is reset', { type: 'step.started', step: 'reset/cp-1' }],
-  ])('asks again for the same disk with the same things on it once %s', async (_what, record) => {
+  ])('prompts again for the same disk and contents once %s', async (_what, record) => {
     const { approve, asked, journal } = await desk({}, 'yes');
     await approve(full);
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
@@ -136,7 +136,7 @@ describe('approvePlan', () => {
     expect(asked).toEqual([['cp-1'], ['cp-1']]);
   });
 
-  it('asks again for a machine that shows another certificate, also when its install has begun, and says why', async () => {
+  it('prompts again with a warning if the certificate changed, even after the install started', async () => {
     const { approve, asked, told, journal } = await desk({}, 'yes');
     const shows = (fingerprint: string): PlanView => ({ ...view, machines: [{ ...planned, fingerprint }] });
     await approve(blank, shows('X'));
@@ -145,10 +145,10 @@ describe('approvePlan', () => {
     expect(asked).toHaveLength(1);
     await approve(new Map(), shows('Y'));
     expect(asked).toHaveLength(2);
-    expect(told).toEqual([expect.stringMatching(/^cp-1 showed another certificate/)]);
+    expect(told).toEqual([expect.stringMatching(/^cp-1 presented a different certificate/)]);
   });
 
-  it('does not take --yes for a look at the consoles of control planes', async () => {
+  it('does not accept --yes as a certificate comparison for control planes', async () => {
     const { approve, journal } = await desk({ yes: true });
     const claimed: PlannedMachine = { ...planned, fingerprint: 'X', known: { kind: 'claimed', because: 'it says so' } };
     await expect(approve(blank, { ...view, machines: [claimed] })).rejects.toMatchObject({
@@ -160,7 +160,7 @@ describe('approvePlan', () => {
     expect(journal.entries[0]?.record).toMatchObject({ certificates: { 'cp-1': 'X' } });
   });
 
-  it('lets a yes hold for a day, and says why it asks again then', async () => {
+  it('keeps an approval for a day, then prompts again with a warning', async () => {
     const { approve, asked, told, clock } = await desk({}, 'yes');
     await approve(blank);
     await clock.sleep(approvalSpan);
@@ -174,7 +174,7 @@ describe('approvePlan', () => {
     expect(asked).toHaveLength(2);
   });
 
-  it('asks --confirm again for data that was given up more than a day ago, and writes nothing without', async () => {
+  it('requires --confirm again for data loss approved more than a day ago', async () => {
     const confirm = ['lab'];
     const { approve, asked, clock, journal } = await desk({ yes: true, confirm });
     await approve(full);
@@ -185,7 +185,7 @@ describe('approvePlan', () => {
     expect([asked, journal.entries.length]).toEqual([[['cp-1']], length]);
   });
 
-  it('does not believe a yes of a time that is yet to come', async () => {
+  it('ignores an approval dated in the future', async () => {
     const { approve, asked, journal, setBack } = await desk({}, 'yes');
     await approve(blank);
     setBack(minutes(60));
@@ -193,7 +193,7 @@ describe('approvePlan', () => {
     expect([asked.length, journal.entries.length]).toEqual([2, 2]);
   });
 
-  it('lets an install that has begun go on however long ago that was', async () => {
+  it('resumes a started install however old the approval is', async () => {
     const { approve, asked, clock, journal } = await desk({}, 'yes');
     await approve(blank);
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
@@ -202,14 +202,14 @@ describe('approvePlan', () => {
     expect(asked).toHaveLength(1);
   });
 
-  it('gives the disk of a machine that is not in the plan only when its install has begun', async () => {
+  it('returns the disk of a machine outside the plan only if its install has started', async () => {
     const { approve, journal } = await desk({}, 'yes');
     await approve(new Map([disk('cp-1', 'S1'), disk('cp-2', 'S2')]));
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
     expect([...(await approve(new Map()))]).toEqual([['cp-1', 'serial S1']]);
   });
 
-  it('remembers the settings of the plan that is run, also where nothing is asked', async () => {
+  it('records the settings of the plan even without a prompt', async () => {
     const { approve, asked, journal } = await desk({}, 'yes');
     await approve(full, view, { 'network.nameservers': '10.0.0.1' });
     await approve(full, view, { 'network.nameservers': '10.0.0.5' });
@@ -223,7 +223,7 @@ describe('approvePlan', () => {
     expect(journal.entries).toHaveLength(3);
   });
 
-  it('does not ask about what an install that is under way has put on the approved disk', async () => {
+  it('does not prompt for data that an install in progress wrote to the approved disk', async () => {
     const { approve, asked, journal } = await desk({}, 'yes');
     await approve(blank);
     await journal.append({ type: 'step.started', step: 'install/cp-1' });

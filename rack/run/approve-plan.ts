@@ -12,17 +12,17 @@ import { newCertificates, notCompared } from './approved-certificates.ts';
 import type { DisksToWrite } from './view-plan.ts';
 
 export interface Approval {
-  /** `--yes`: stands in for the question, never for the loss of data. */
+  /** `--yes`: skips the prompt, but never approves data loss. */
   readonly yes: boolean;
-  /** `--confirm NAME`, each time: a machine whose data may be lost, or the rack for all of them. */
+  /** Each `--confirm NAME`: a machine whose data may be lost, or the rack name for all of them. */
   readonly confirm: readonly string[];
-  /** Asks the operator; each name must be typed, because data of that machine would be lost. */
+  /** Prompts the operator, who must type the name of each machine that would lose data. */
   readonly ask: (plan: PlanView, asked: { readonly needsTypedNames: readonly string[] }) => Promise<'yes' | 'no'>;
 }
 
-/** How long a yes holds for a disk whose install has not begun: for the day on which somebody has looked at the plan. */
+/** How long a disk approval stays valid before its install starts: the day on which the plan was reviewed. */
 export const approvalSpan: Millis = minutes(24 * 60);
-/** Clocks of two operators' computers may differ by so much. */
+/** Tolerated clock skew between the hosts of two operators. */
 const clockSlack: Millis = minutes(5);
 
 const notApproved = defineFault<{ losing: readonly string[]; instead: string; does: string }>(
@@ -32,17 +32,18 @@ const notApproved = defineFault<{ losing: readonly string[]; instead: string; do
     exitCode: 3,
     title: ({ losing, does }) =>
       losing.length === 0 ? 'The plan was not approved' : `The plan was not approved: it ${does} ${losing.join(', ')}`,
-    state: () => 'Nothing was written on any machine.',
+    state: () => 'Nothing was written to any machine.',
     remedy: ({ losing, instead }) =>
       losing.length === 0
-        ? 'Run the same command again and say y, or give --yes.'
-        : `Run the same command again and type the name of each of these machines, or give --yes --confirm ${instead}.`,
+        ? 'Run the same command again and answer y, or pass --yes.'
+        : `Run the same command again and type each of these names, or pass --yes --confirm ${instead}.`,
   },
 );
 
 /**
- * Asks for a plan unless the flags answer: a yes, and the name of each machine whose data would be lost (`losing`), or to which
- * it `does` something else that is for ever, and then the rack's name does not stand for the machine's. Gives who said yes. Fault `installer/not-approved`.
+ * Gets approval for a plan, from the flags or by prompting. Each machine in `losing` must be confirmed by name. `does`
+ * describes an irreversible action other than wiping disks; with it, the rack name does not confirm all machines.
+ * Returns the source of the approval. Fault: `installer/not-approved`.
  */
 export async function askApproval(
   plan: PlanView,
@@ -56,7 +57,7 @@ export async function askApproval(
   if (yes && needsTypedNames.length === 0) return 'flags';
   if ((await ask(plan, { needsTypedNames })) === 'no') {
     const instead = does === undefined ? plan.rack : (losing[0] ?? '');
-    throw notApproved({ losing, instead, does: does ?? 'destroys what is on the disks of' });
+    throw notApproved({ losing, instead, does: does ?? 'destroys the data on the disks of' });
   }
   return 'prompt';
 }
@@ -70,10 +71,10 @@ export interface ApprovalDesk {
 }
 
 /**
- * The disks that the operator agreed to have written, by machine: those of this plan, and those whose install has begun. What
- * is remembered as approved is not asked for again while it is the same disk of the same machine with the same things on
- * it, for a day; once its install has begun, for as long as that takes. A machine that shows another certificate is asked for
- * again in any case. Faults `installer/not-approved`, `installer/not-compared`.
+ * Returns the approved disk of each machine: those in this plan and those whose install has started.
+ * A recorded approval is reused while machine, disk and contents are unchanged, for one day, or indefinitely once the
+ * install has started. A changed certificate always needs a new approval. Faults: `installer/not-approved`,
+ * `installer/not-compared`.
  */
 export async function approvePlan(
   plan: PlanView,
@@ -104,7 +105,7 @@ export async function approvePlan(
   const losing = [...disks].filter(([, { disk }]) => disk.signatures.length > 0).map(([name]) => name);
   const by = isSettled ? 'an earlier run' : await askApproval(plan, losing, approval);
   if (by === 'flags' && claimed.length > 0) throw notCompared({ names: claimed });
-  // What was approved before stands as it is; what else the plan comes to now is remembered all the same.
+  // Earlier disk approvals are left as they are, but a changed plan digest or changed settings are still recorded.
   const fresh = isSettled ? [] : [...disks];
   const isNew = last?.plan !== plan.digest || textOf(last.settings) !== textOf(settings);
   if (!isSettled || isNew) {
@@ -125,14 +126,14 @@ export async function approvePlan(
 }
 
 const whyAgain = (names: readonly string[]) =>
-  `The disks of ${names.join(', ')} were approved more than a day ago, or by a clock that was wrong; they are asked for again.`;
+  `The disks of ${names.join(', ')} were approved more than a day ago or with a wrong clock, so they must be approved again.`;
 
 const whyOthers = (names: readonly string[]) =>
-  `${names.join(', ')} showed another certificate when the plan was approved: a machine takes a new one with each boot, each new address, and whenever its clock is set; another machine would show one, too.`;
+  `${names.join(', ')} presented a different certificate when the plan was approved. Talos issues a new one on each boot, address change and clock change, but this could also be a different machine.`;
 
 export const foundOn = ({ signatures }: Disk) => (signatures.length === 0 ? 'nothing' : signatures.join(', '));
 
-/** Which machine it is and what it is to become: an equal disk in another one is another disk. */
+/** The machine's identity, role and address. An identical disk in another machine is a different disk. */
 const identityOf = ({ role, address, uuid = 'none', macs }: PlannedMachine) =>
   `${role} ${address}, UUID ${uuid}, MAC ${macs.toSorted().join(' ')}`;
 

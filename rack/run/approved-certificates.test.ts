@@ -50,7 +50,7 @@ function look({ entry = {}, trustedBecause, talos = {}, past = {}, records = [] 
   return { machine: view.machines[0], asks: newCertificates(view, memory) };
 }
 
-describe('how a machine is known', () => {
+describe('machine identity verification', () => {
   it.each<[string, Case]>([
     ['proven', { talos: { mode: 'configured' } }],
     ['compared', { entry: { fingerprint: 'X' } }],
@@ -65,15 +65,15 @@ describe('how a machine is known', () => {
   });
 });
 
-describe('the certificates that a plan asks for', () => {
-  it('are those that nobody has approved, with the control planes that nobody has compared', () => {
+describe('certificates that need approval', () => {
+  it('are the unapproved ones, with unverified control planes listed separately', () => {
     expect(look({}).asks).toEqual({ fingerprints: { 'cp-1': 'X' }, changed: [], claimed: ['cp-1'] });
     expect(look({ records: [approval('flags', 'X')] }).asks.fingerprints).toEqual({});
     expect(look({ records: [approval('flags', 'Y')] }).asks).toMatchObject({ changed: ['cp-1'], claimed: ['cp-1'] });
     expect(look({ trustedBecause: 'lab' }).asks.claimed).toEqual([]);
   });
 
-  it('are also that of a machine that may not have taken its config, and of nobody who gets none', () => {
+  it('include a machine that may not have received its config, and exclude machines that get none', () => {
     const begun = { uncertain: true, memory: { bootMark: inMaintenance.bootMark } };
     expect(look({ past: begun }).asks.claimed).toEqual(['cp-1']);
     expect(look({ past: { ...begun, memory: { bootMark: 'before' } } }).asks.fingerprints).toEqual({});

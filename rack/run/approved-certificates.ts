@@ -11,13 +11,13 @@ interface RackNow {
   readonly spec: RackSpec;
   readonly rack: Rack;
   readonly memory: Pick<RackMemory, 'approvedCertificates' | 'installOf'>;
-  /** By machine: the certificate that it names on its serial console. */
+  /** Keyed by machine: the certificate fingerprint from its serial console. */
   readonly consoles?: ReadonlyMap<string, string>;
 }
 
 /**
- * By machine that may be sent a config: the fingerprint of the certificate that it shows. Also of one whose install was begun in
- * this boot, because that may turn out to have had no effect.
+ * The certificate fingerprint of each machine that may be sent a config. This includes a machine whose install started
+ * in its current boot, because that may have had no effect.
  */
 export const certificatesToTrust = ({ spec, rack, memory }: RackNow): ReadonlyMap<string, string> =>
   new Map(
@@ -34,7 +34,9 @@ function talosOf(entry: MachineSpec, spec: RackSpec, rack: Rack): TalosObservati
   return resolution.kind === 'found' ? resolution.machine.talos : undefined;
 }
 
-/** The same plan, which says how each machine is known, and shows the certificates of those alone that may be sent a config. */
+/**
+ * Adds to the plan how each machine was verified. Fingerprints are shown only for machines that may be sent a config.
+ */
 export function viewProofs(plan: PlanView, now: RackNow): PlanView {
   const { spec, rack, memory, consoles } = now;
   const approved = memory.approvedCertificates();
@@ -60,32 +62,32 @@ export function viewProofs(plan: PlanView, now: RackNow): PlanView {
   return { ...plan, machines };
 }
 
-/** How a machine that answers is known, where nobody has read its console. */
+/** How a responding machine is verified without its serial console. */
 function proofOf(
   { fingerprint: given }: MachineSpec,
   { mode, fingerprint }: TalosObservation,
   approved: ApprovedCertificate | undefined,
   { trustedBecause }: RackSpec['network'],
 ): MachineProof {
-  if (mode === 'configured') return { kind: 'proven', because: 'it holds the keys of this cluster' };
+  if (mode === 'configured') return { kind: 'proven', because: 'it is authenticated by the cluster PKI' };
   if (given !== undefined && given === fingerprint)
-    return { kind: 'compared', because: 'it shows the certificate that you gave' };
+    return { kind: 'compared', because: 'it presents the certificate that you specified' };
   if (approved?.by === 'prompt' && approved.fingerprint === fingerprint)
-    return { kind: 'compared', because: 'you said yes to this certificate' };
+    return { kind: 'compared', because: 'you approved this certificate' };
   if (trustedBecause !== undefined) return { kind: 'trusted', because: trustedBecause };
-  return { kind: 'claimed', because: 'anybody could repeat what it tells' };
+  return { kind: 'claimed', because: 'its identity could be spoofed' };
 }
 
 export interface NewCertificates {
-  /** By machine that would get a config: the certificate that nobody has approved yet. */
+  /** The unapproved certificate of each machine that would get a config. */
   readonly fingerprints: Readonly<Record<string, string>>;
-  /** Those that had another one when they were approved. */
+  /** Machines that had a different certificate when they were approved. */
   readonly changed: readonly string[];
-  /** Control planes that nobody has compared, on a network that nobody calls trusted. */
+  /** Unverified control planes on a network that is not declared trusted. */
   readonly claimed: readonly string[];
 }
 
-/** What a plan asks for beside its disks. Pure. */
+/** The certificates that need approval in a plan. Pure. */
 export function newCertificates(
   { machines }: PlanView,
   memory: Pick<RackMemory, 'approvedCertificates'>,
@@ -103,13 +105,12 @@ export function newCertificates(
   };
 }
 
-/** `--yes` has seen nobody's console. */
+/** `--yes` does not count as comparing a certificate with the console. */
 export const notCompared = defineFault<{ names: readonly string[] }>('installer/not-compared', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ names }) =>
-    `Nobody has compared the certificates of ${names.join(', ')}, and a control plane gets the keys of the cluster`,
-  state: () => 'Nothing was written on any machine.',
+  title: ({ names }) => `Unverified certificate on ${names.join(', ')}: control planes receive the cluster secrets`,
+  state: () => 'Nothing was written to any machine.',
   remedy: ({ names }) =>
-    `Compare them with those on their consoles, and run the same command without --yes, or with --fingerprint ${names[0] ?? 'MACHINE'}=… for each. If nobody else can answer on this network, say so in the rack file: network.trustedBecause.`,
+    `Compare each fingerprint with the machine console, then run the same command without --yes, or with --fingerprint ${names[0] ?? 'MACHINE'}=… for each machine. If no untrusted host can be on this network, set network.trustedBecause in the rack file.`,
 });

@@ -8,26 +8,26 @@ import type { OpenRack } from './open-rack.ts';
 const cannotRetry = defineFault<{ step: string; allowed: readonly string[] }>('installer/cannot-retry', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ step }) => `--retry ${step}: there is no such step that could be allowed to start again`,
+  title: ({ step }) => `--retry ${step}: no such step can be retried`,
   state: () => 'Nothing was started.',
   remedy: ({ allowed }) =>
     allowed.length === 0
-      ? 'No step was started before that must not be repeated; leave --retry out.'
-      : `Allowed are ${allowed.join(', ')}.`,
+      ? 'No non-idempotent step has been started. Remove --retry.'
+      : `Steps that can be retried: ${allowed.join(', ')}.`,
 });
 
 const otherRack = defineFault<{ rack: string; other: string }>('installer/other-rack', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack, other }) => `The state directory belongs to the rack ${other}, not to ${rack}`,
+  title: ({ rack, other }) => `The state directory belongs to rack ${other}, not ${rack}`,
   state: () => 'Nothing was started.',
-  remedy: () =>
-    'Give each rack a state directory of its own (--state), or leave --state out; a cluster cannot be renamed.',
+  remedy: () => 'Use a separate state directory (--state) for each rack, or omit --state. A cluster cannot be renamed.',
 });
 
 /**
- * Says in the journal that a run begins, and which `once` steps of `plan` the operator lets it start again. Faults:
- * `installer/other-rack`, `installer/settings-changed`, `installer/cannot-retry`, `core/gate-not-overridden`; then the journal is as it was.
+ * Journals the start of a run and the `once` steps that the operator allows to be retried. Faults, which leave the
+ * journal unchanged: `installer/other-rack`, `installer/settings-changed`, `installer/cannot-retry`,
+ * `core/gate-not-overridden`.
  */
 export async function beginRun(
   rack: OpenRack,

@@ -97,7 +97,7 @@ describe('completeRackFile', () => {
     rack.powerOn();
   };
 
-  it('boots strangers, reads what they are, and adds those that a class means', { timeout: 60_000 }, async () => {
+  it('boots and inspects unknown machines, and adds those that match a class', { timeout: 60_000 }, async () => {
     await powerOn();
     const complete = await completeRackFile(options(), world, minutes(30));
     if (complete === 'interrupted') throw new Error('it left');
@@ -110,40 +110,39 @@ describe('completeRackFile', () => {
       expect.objectContaining({
         type: 'step.waiting',
         step: 'choose/workers',
-        reason: '0 of its 2 machines are there',
+        reason: 'found 0 of 2 machines',
       }),
     );
     expect(events).toContainEqual(
-      expect.objectContaining({ reason: '2 machines fit it; they are chosen when no other one comes up within 2m00s' }),
+      expect.objectContaining({ reason: '2 machines match; selecting once no new machine has appeared for 2m00s' }),
     );
   });
 
-  it('keeps its time also while the classes settle', { timeout: 60_000 }, async () => {
+  it('times out even while the classes are settling', { timeout: 60_000 }, async () => {
     await powerOn();
-    // Time is up in the moment in which they begin to settle.
+    // The timeout expires just as they start to settle.
     let late = 0;
     const clock = { ...world.clock, monotonic: () => millis(world.clock.monotonic() + late) };
     const emit = (event: Event) => {
-      if (event.type === 'step.waiting' && event.reason.startsWith('2 machines fit it; they are chosen'))
-        late = minutes(30);
+      if (event.type === 'step.waiting' && event.reason.startsWith('2 machines match; selecting')) late = minutes(30);
     };
     await expect(completeRackFile({ ...options(), emit }, { ...world, clock }, minutes(30))).rejects.toMatchObject({
       code: 'installer/class-unfilled',
-      message: expect.stringContaining('2 machines fit it; they are chosen when no other one comes up') as string,
+      message: expect.stringContaining('2 machines match; selecting once no new machine has appeared') as string,
     });
   });
 
-  it('ends by saying what a class waits for when time is up, and leaves when it is told to', async () => {
+  it('reports what a class is waiting for on timeout, and returns on interrupt', async () => {
     await expect(completeRackFile(options(), world, seconds(1))).rejects.toMatchObject({
       code: 'installer/class-unfilled',
       exitCode: 6,
-      message: expect.stringContaining('0 of its 2 machines are there') as string,
+      message: expect.stringContaining('found 0 of 2 machines') as string,
     });
     leaving.abort();
     expect(await completeRackFile(options(), world, minutes(30))).toBe('interrupted');
   });
 
-  it('waits for nobody without a timeout', async () => {
+  it('does not wait without a timeout', async () => {
     const complete = await completeRackFile(options(), world);
     expect(complete === 'interrupted' ? undefined : complete.spec.machines).toHaveLength(1);
   });

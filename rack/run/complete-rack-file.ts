@@ -2,6 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
+import { plural } from '../../core/values/plural.ts';
 import { choosingClasses } from '../file/classes/choosing-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { chooseMachines } from '../machines/choosing/choose-machines.ts';
@@ -12,21 +13,24 @@ import { openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 const classUnfilled = defineFault<{ name: string; why: string }>('installer/class-unfilled', {
   kind: 'environment',
   exitCode: 6,
-  title: ({ name, why }) => `The class ${name} has not got its machines: ${why}`,
-  state: () => 'Nothing was written on any machine.',
+  title: ({ name, why }) => `Class ${name} is not filled: ${why}`,
+  state: () => 'Nothing was written to any machine.',
   remedy: () =>
-    'Power machines of it on, or change its selector, count or settleMinutes; then run the same command again, with a longer --wait if machines are still coming up.',
+    'Power on its machines, or change its selector, count or settleMinutes. Then run the same command again, with a longer --wait if machines are still booting.',
 });
 
 const pollEvery: Millis = seconds(2);
-/** Machines of a rack that is switched on at once come up within such a span of each other: the firmware of a large server takes 5 to 10 minutes. */
+/**
+ * Machines that are powered on together appear within this time of each other: the firmware of a large server takes 5
+ * to 10 minutes.
+ */
 const usualSettleMinutes = 10;
 
 /**
- * The rack file with the machines that its classes choose: first those that an approved plan had, then, for as long as
- * `timeout` allows, those that come up, as soon as nothing was seen of another one for the time that the classes settle.
- * Without a timeout nobody is waited for, and those that were removed while they were silent are there, too. `interrupted`
- * when the operator left. Faults `installer/class-unfilled`, and those of `openRack`.
+ * Adds the machines that classes select to the rack file: first those of an approved plan, then newly discovered ones,
+ * once no new machine has appeared for the settle time. Waits up to `timeout`. Without a timeout it does not wait, and
+ * includes machines that were removed while unreachable. Returns `interrupted` on an interrupt. Faults:
+ * `installer/class-unfilled` and those of `openRack`.
  */
 export async function completeRackFile(
   options: RackOptions,
@@ -58,7 +62,8 @@ export async function completeRackFile(
       const { spec, waiting } = chooseMachines(recalled, rack, clock.now().getTime());
       const [first] = waiting;
       const now = clock.monotonic();
-      // Also a sign of one that fits no class, or that nobody knows yet: the rack is still coming up.
+      // Any new machine restarts the settle time, even if it matches no class or is not inspected yet: the rack is
+      // still booting.
       const signs = [...rack.machines.values()].filter(({ boot, talos }) => boot !== undefined || talos !== undefined);
       const machines = JSON.stringify([spec.machines, signs.map(({ id }) => id).toSorted()]);
       if (first !== undefined) last = undefined;
@@ -68,14 +73,14 @@ export async function completeRackFile(
         first === undefined
           ? chosenIn(spec, recalled).map(([name, count]) => [
               name,
-              `${count} machines fit it; they are chosen when no other one comes up within ${renderDuration(settleSpan)}`,
+              `${plural(count, 'machine matches', 'machines match')}; selecting once no new machine has appeared for ${renderDuration(settleSpan)}`,
             ])
           : [],
       );
       for (const [name, reason] of [...waiting, ...settling]) {
         if (said.get(name) === reason) continue;
         said.set(name, reason);
-        emit({ type: 'step.waiting', step: `choose/${name}`, title: `Find the machines of the class ${name}`, reason });
+        emit({ type: 'step.waiting', step: `choose/${name}`, title: `Select machines for class ${name}`, reason });
       }
       const left = deadline - clock.monotonic();
       const [unfilled] = [...waiting, ...settling];
@@ -88,7 +93,7 @@ export async function completeRackFile(
   }
 }
 
-/** By class: how many machines it would get now. */
+/** The number of machines that each class would get now. */
 function chosenIn(spec: RackSpec, before: RackSpec): readonly (readonly [string, number])[] {
   const fresh = spec.machines.slice(before.machines.length);
   return choosingClasses(before).flatMap(({ name, open }) =>

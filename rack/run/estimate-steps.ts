@@ -2,11 +2,11 @@ import { longestWay } from '../../core/plan/longest-way.ts';
 import type { Plan } from '../../core/plan/step.ts';
 
 /**
- * Minutes that a step takes on common servers, by its id or the first part of it (docs/plans.md has where the figures are from).
- * Reading what is done already takes no time.
+ * Typical step durations in minutes, by step id or its first segment; docs/plans.md gives the sources. Steps that are
+ * already done take no time.
  */
 const usualMinutes: Readonly<Record<string, number>> = {
-  // Firmware of a large server needs 5 to 10 minutes to start again; image and disk take two or three.
+  // The firmware of a large server takes 5 to 10 minutes to reboot. The image pull and disk write take two or three.
   install: 12,
   'bootstrap-etcd': 1,
   'join-etcd': 2,
@@ -14,9 +14,9 @@ const usualMinutes: Readonly<Record<string, number>> = {
   'kubernetes-api': 1,
   nodes: 2,
   fetch: 2,
-  // As an install, with a kexec in the place of the firmware.
   pool: 1,
   'wipe-disks': 2,
+  // Like an install, with kexec instead of the firmware.
   upgrade: 4,
   settle: 2,
   'kube-apiserver': 1,
@@ -33,9 +33,11 @@ export function estimatedMinutes(step: string, learned: LearnedMinutes = new Map
   return learned.get(kind) ?? usualMinutes[step] ?? usualMinutes[kind] ?? 0;
 }
 
-/** What a kind of step took on this rack before: see rack/memory/learned-minutes.ts. It wins over what is usual. */
+/**
+ * Measured durations by kind of step on this rack, which override the typical ones; see rack/memory/learned-minutes.ts.
+ */
 export type LearnedMinutes = ReadonlyMap<string, number>;
 
-/** How long a plan takes when steps run together as they may: the longest way through it, in minutes. An estimate. */
+/** Estimates the duration of a plan in minutes, as its critical path. */
 export const estimatePlan = (plan: Plan, learned?: LearnedMinutes): number =>
   longestWay(plan, ({ id }) => estimatedMinutes(id, learned));

@@ -2,7 +2,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { ensureMachine } from '../machines/choosing/ensure-machine.ts';
 import type { OpenRack } from './open-rack.ts';
 
-/** The machines of the cluster, or those of them that are named. What is in the rack file and not installed yet is for `node add`. */
+/** The named machines, or by default all installed ones. Entries that are not installed yet are left to `node add`. */
 export function installedMachines(
   { memory, options: { rackFile } }: Pick<OpenRack, 'memory' | 'options'>,
   named: readonly string[],

@@ -3,7 +3,10 @@ import { machineLocked } from '../control/obey-orders.ts';
 import { installedMachines } from './installed-machines.ts';
 import type { OpenRack } from './open-rack.ts';
 
-/** The machines of the cluster, or those of them that are named, without what somebody has locked. Fault `rack/machine-locked` for one that is named. */
+/**
+ * The named machines, or by default all installed ones that are not locked. Fault: `rack/machine-locked` if a named one
+ * is locked.
+ */
 export function machinesToChange(
   rack: Pick<OpenRack, 'memory' | 'options' | 'orders'>,
   named: readonly string[],

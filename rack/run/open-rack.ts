@@ -49,88 +49,98 @@ export interface RackPorts extends CachePorts {
   readonly openHttp: OpenHttp;
   readonly runProgram: RunProgram;
   readonly askPinned: AskPinned;
-  /** This computer. */
+  /** The local host. */
   readonly host: HostClock;
 }
 
-/** What every command that works on a rack is given. */
+/** The options of every command that works on a rack. */
 export interface RackOptions {
   readonly rackFile: RackFile;
-  /** Folder of the rack file: paths in it are relative to this, and the access files are written here. */
+  /**
+   * Directory of the rack file. Its paths are relative to this, and the kubeconfig and talosconfig are written here.
+   */
   readonly directory: string;
-  /** Folder of the journal and the sealed secrets; belongs to this rack alone. */
+  /** Directory of the journal and the encrypted secrets, used by this rack only. */
   readonly stateDirectory: string;
   readonly identityPath: string;
-  /** Where fetched images are kept, for all racks. */
+  /** Download cache, shared by all racks. */
   readonly cacheDirectory: string;
   /** See `PowerPlace`. */
   readonly powerLogin?: PowerLogin;
-  /** Who may write into the bucket of the backups, as this process was told. */
+  /** S3 credentials for the backup bucket that were passed to this process. */
   readonly bucketLogin?: BucketLogin;
-  /** Addresses and ranges in which machines are looked for, beside those that boot. */
+  /** Addresses and ranges to search for machines, in addition to those that network-boot. */
   readonly looking?: { readonly addresses: readonly string[]; readonly scan?: readonly string[] };
-  /** For how long machines that nobody named are given Talos, too. */
+  /** How long machines that are not in the rack file are also offered Talos. */
   readonly discoverFor?: Millis;
-  /** Interfaces that are served although they are wireless or have the default route, beside those of the rack file. */
+  /**
+   * Interfaces to serve even though they are wireless or carry the default route, in addition to those in the rack
+   * file.
+   */
   readonly allowInterfaces?: readonly string[];
   /** The command line as typed, for the journal. */
   readonly command: string;
-  /** The command line that goes on: what was allowed once is not in it. */
+  /** The command line that resumes the run, without one-time permissions. */
   readonly resumeCommand: string;
-  /** No machine is written, and neither is the journal. Machines that boot are answered, and what is seen of them is kept. */
+  /** Writes to no machine and not to the journal. Boot requests are still served and the inventory is updated. */
   readonly readOnly: boolean;
-  /** Fences off whoever wrote before; see core/journal/journal.ts. */
+  /** Fences off earlier writers; see core/journal/journal.ts. */
   readonly writer: JournalWriter;
-  /** How many machines are installed at once; installer/install-site.ts says how many when this is left out. */
+  /** How many machines to install in parallel. The installer sets the default. */
   readonly parallel?: number;
-  /** `once` steps that the operator allows to start again. */
+  /** `once` steps that the operator allows to be retried. */
   readonly retry: readonly string[];
-  /** Gates against which the operator goes on, and why; none when left out. */
+  /** Gates that the operator overrides, with reasons. */
   readonly gateOverrides?: GateOverrides;
-  /** Is handed each plan before anybody is asked: keeps it, or throws a fault when it is not the one that was kept. */
+  /** Called with each plan before the prompt. It saves the plan, or throws a fault if it differs from the saved one. */
   readonly judgePlan?: (plan: PlanView) => Promise<void>;
   readonly emit: Emit;
-  /** Ends this run as Ctrl-C does; left out where nobody can ask for that from elsewhere. */
+  /** Interrupts this run, like Ctrl-C. Omitted if the run cannot be aborted from another terminal. */
   readonly leave?: () => void;
   readonly pause: AbortSignal;
   readonly stop: AbortSignal;
 }
 
-/** One rack with all that a command needs to work on it: its memory, its keys, what was seen of it, and its steps. */
+/**
+ * Everything that a command needs to work on a rack: its recorded state, secrets, observed machines and plan runner.
+ */
 export interface OpenRack {
   readonly options: RackOptions;
   readonly ports: RackPorts;
-  /** Names this run, for others. */
+  /** The id of this run, shown to other operators. */
   readonly run: string;
-  /** What the engine keeps of steps; what it says of machines is asked of `memory`. */
+  /** Step history for the plan engine. Use `memory` for the state of machines. */
   readonly journal: Journal;
   readonly memory: RackMemory;
   readonly secrets: ClusterSecrets;
   readonly watch: RackWatch;
-  /** Where the files that open the cluster are. */
+  /** Paths of the kubeconfig and talosconfig. */
   readonly accessFiles: AccessFiles;
-  /** The ways into its cluster, once there is one. */
+  /** Clients for the cluster, once it exists. */
   readonly cluster: ClusterAccess;
-  /** For many questions at once, on whose answers no effect rests. */
+  /** The read cache, for bulk reads that no effect depends on. */
   readonly glance: Glance;
-  /** For what takes machines of it down. */
+  /** The cluster lock, for operations that take machines down. */
   readonly claim: ClusterClaim;
-  /** What others tell this run. */
+  /** Control requests from other terminals. */
   readonly orders: Orders;
-  /** Who switches a machine; `undefined`: a person. */
+  /** The power control of a machine; `undefined` if it must be switched manually. */
   readonly power: (entry: MachineSpec) => Promise<MachinePower | undefined>;
   readonly consoles: RackConsoles;
-  /** Runs any plan with this rack's journal and the operator's signals. */
+  /** Runs a plan with this rack's journal and interrupt signals. */
   execute(plan: Plan): Promise<PlanResult>;
-  /** Answers machines that boot, and looks at all that are known, until the returned function has resolved. */
+  /** Serves network boots and polls known machines. Returns a function that stops both. */
   serve(): Promise<() => Promise<void>>;
-  /** Resolves when what was heard of addresses is kept, and others may change the cluster. */
+  /** Flushes the inventory and releases the cluster lock. */
   close(): Promise<void>;
 }
 
 const pollEvery: Millis = seconds(2);
 
-/** Opens a rack without touching a machine. Faults: `core/journal-broken`, `installer/secrets-*`, `installer/identity-missing`, `talos/authority-not-begun`. */
+/**
+ * Opens a rack without contacting a machine. Faults: `core/journal-broken`, `installer/secrets-*`,
+ * `installer/identity-missing`, `talos/authority-not-begun`.
+ */
 export async function openRack(options: RackOptions, ports: RackPorts): Promise<OpenRack> {
   const {
     rackFile,
@@ -150,7 +160,8 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const memory = rackMemory(journal);
   const secrets = clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, ...ports });
   if ((await secrets.read()) === undefined && memory.hasKeys()) throw secretsLost({ path: secrets.path });
-  // A clock by which none can be made is told now: each reading of a machine would fail for it, and be waited for.
+  // Fail now if the clock prevents issuing a client certificate. Otherwise every machine read would fail and be
+  // retried.
   await secrets.keys();
 
   const inventory = await openInventory(inventoryIn(stateDirectory), files);
@@ -174,7 +185,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const cluster = glance.cluster(clusterAccess({ spec, secrets, accessFiles, files: glance.files(files) }));
   const orders = await followOrders({ stateDirectory, files, clock, journal, emit, leave });
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
-  const { name = 'A computer', processes } = ports.host;
+  const { name = 'unknown host', processes } = ports.host;
   const claim = clusterClaim({
     kube: cluster.kube,
     clock,
@@ -217,7 +228,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
         await Promise.all([boots.close(), scouting]);
       };
     },
-    // Hints only: the run has ended as it has, whether they could be kept or not.
+    // The inventory holds only hints, so a failed flush does not change the outcome of the run.
     async close() {
       const kept = inventory.flush().catch(() => undefined);
       await Promise.all([kept, claim.release(), orders.close(), consoles.close()]);

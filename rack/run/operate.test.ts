@@ -16,7 +16,7 @@ const refused = defineFault<{ what: string }>('test/operate-refused', {
   ...{ kind: 'operator', exitCode: 3, title: ({ what }) => `${what} refuses`, state: () => '', remedy: () => '' },
 });
 
-/** An operation with one step, on a rack of which `cp-9` is held back by a check; what was done with it, in its order. */
+/** A one-step operation on a rack where a check blocks `cp-9`. It records its calls in order. */
 async function desk(more: Partial<Proposal<string>> = {}, readOnly = false) {
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
@@ -52,7 +52,7 @@ async function desk(more: Partial<Proposal<string>> = {}, readOnly = false) {
 }
 
 describe('operate', () => {
-  it('shows the plan, says what stands in the way, asks, and does it with the answer', async () => {
+  it('shows the plan, checks for blockers, prompts, and runs with the answer', async () => {
     const { run, told } = await desk();
     expect(await run()).toEqual({ kind: 'done', what: 'wiped' });
     expect(told).toEqual([
@@ -61,13 +61,13 @@ describe('operate', () => {
     ]);
   });
 
-  it('asks nobody and does nothing in a dry run, and counts what is to do', async () => {
+  it('counts pending steps in a dry run, without prompting or applying', async () => {
     const { run, told, journal } = await desk({}, true);
     expect(await run()).toEqual({ kind: 'shown', steps: 1 });
     expect([told, journal.entries]).toEqual([['plan.proposed', 'ready'], []]);
   });
 
-  it('ends a dry run by what would end a step, unless its machine is known to be held back', async () => {
+  it('fails a dry run on a step fault, unless a check already blocks that machine', async () => {
     const plan = (machine: string) => () => [
       {
         ...{ id: 'a', title: 'a', machine, after: [], timeout: minutes(1) },
@@ -78,7 +78,7 @@ describe('operate', () => {
     expect(await (await desk({ plan: plan('cp-9') }, true)).run()).toEqual({ kind: 'shown', steps: 1 });
   });
 
-  it('does not ask when something stands in the way', async () => {
+  it('does not prompt if there is a blocker', async () => {
     const thrown = await desk({ ensureReady: () => Promise.reject(refused({ what: 'etcd' })) });
     await expect(thrown.run()).rejects.toMatchObject({ code: 'test/operate-refused' });
     const left = await desk({ ensureReady: async () => ({ kind: 'interrupted' }) });
@@ -86,7 +86,7 @@ describe('operate', () => {
     expect([thrown.told, left.told]).toEqual([['plan.proposed'], ['plan.proposed']]);
   });
 
-  it('takes Ctrl-C at the question for leaving, and a no for a no', async () => {
+  it('treats Ctrl-C at the prompt as an interrupt and no as a refusal', async () => {
     const no = () => Promise.reject(refused({ what: 'the operator' }));
     await expect((await desk({ ask: no })).run()).rejects.toMatchObject({ code: 'test/operate-refused' });
     const { run, pause } = await desk({ ask: () => (pause.abort(), no()) });

@@ -9,31 +9,40 @@ import type { RackJob } from './run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from './run-outcome.ts';
 import { tryOut } from './try-out.ts';
 
-/** What an operation would do to a rack, after it has looked and before anything is changed. `Yes` is what the operator answers. */
+/**
+ * What an operation would do to a rack, after inspection and before any change. `Yes` is the type of the operator's
+ * approval.
+ */
 export interface Proposal<Yes> {
-  /** Without steps when all of them are done: then nothing is asked. */
+  /** Has no steps if all are done; then there is no prompt. */
   readonly view: PlanView;
-  /** Says what stands in the way before anybody is asked: throws it, or gives how the run ended while that was waited for. */
+  /**
+   * Checks for blockers before the prompt. Throws the blocker, or returns the outcome if the run ended while waiting
+   * for it.
+   */
   readonly ensureReady?: () => Promise<RunOutcome | undefined>;
-  /** Asks the operator, or finds his answer in the flags or in what he told an earlier run. */
+  /** Gets approval from a prompt, the flags or an earlier run. */
   readonly ask: () => Promise<Yes>;
-  /** The answer with which a dry run asks each step. */
+  /** The approval that a dry run assumes. */
   readonly assumed: Yes;
-  /** The steps for that answer. */
+  /** Builds the steps for that approval. */
   readonly plan: (yes: Yes) => Plan | Promise<Plan>;
-  /** What is true when all of it is done, in words. */
+  /** The success message. */
   readonly done: string;
-  /** The command line for what comes after that. */
+  /** The suggested next command. */
   readonly next?: string;
 }
 
-/** An operation on a rack, as far as it differs from others. */
+/** The operation-specific part of a rack job. */
 export interface Operation<Yes> extends Omit<RackJob, 'work'> {
-  /** Looks at what is there and changes nothing. `early`: the run ended before there was a plan. */
+  /** Inspects the rack without changing it. `early`: the run ended before a plan was built. */
   readonly propose: (rack: OpenRack) => Promise<Proposal<Yes> | { readonly early: RunOutcome }>;
 }
 
-/** The work of `runOnRack` for whatever changes a rack: look, show the plan, say what stands in the way, ask, do it. */
+/**
+ * Builds the `runOnRack` job for an operation that changes a rack: inspect, show the plan, check for blockers, prompt,
+ * run.
+ */
 export const operate = <Yes>({ propose, ...job }: Operation<Yes>): RackJob => ({
   ...job,
   async work(rack) {
@@ -42,7 +51,7 @@ export const operate = <Yes>({ propose, ...job }: Operation<Yes>): RackJob => ({
   },
 });
 
-/** Shows the plan, says what stands in the way, asks, and does it; a dry run asks every step instead. */
+/** Shows the plan, checks for blockers, prompts and runs it. A dry run checks every step instead of the last two. */
 export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>): Promise<RunOutcome> {
   const { emit, pause, readOnly, gateOverrides = new Map() } = rack.options;
   const { ensureReady, ask, assumed, done, next } = proposal;
@@ -58,7 +67,7 @@ export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>):
   const answer = await ask().then(
     (yes) => ({ yes }),
     (thrown: unknown) => {
-      // Ctrl-C at the question is leaving, not an answer.
+      // Ctrl-C at the prompt is an interrupt, not a refusal.
       if (pause.aborted) return undefined;
       throw thrown;
     },

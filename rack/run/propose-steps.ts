@@ -8,13 +8,13 @@ import { viewPlan } from './view-plan.ts';
 export interface StepsWish {
   readonly machines: readonly MachineSpec[];
   readonly approval: Approval;
-  /** What is true afterwards, in words. */
+  /** The success message. */
   readonly done: string;
-  /** Names that have to be typed, and what is done to them, in words. */
+  /** The names that must be typed to confirm, and a description of what happens to them. */
   readonly losing?: { readonly names: readonly string[]; readonly does: string } | undefined;
 }
 
-/** Steps that wipe no disk, for which a plain yes is enough unless something is lost. */
+/** Proposes steps that wipe no disk. A plain yes is enough unless `losing` is set. */
 export async function proposeSteps(
   { options, watch }: Pick<OpenRack, 'options' | 'watch'>,
   plan: Plan,

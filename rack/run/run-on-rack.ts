@@ -8,19 +8,19 @@ import { describeOutcome, describeStop, type RunOutcome } from './run-outcome.ts
 
 /** What one command does with a rack. */
 export interface RackJob {
-  /** The steps that it may come to run: `--retry` may name those of them that are `once`. */
+  /** The steps that it may run. `--retry` accepts the `once` steps among them. */
   readonly steps: (rack: OpenRack) => Promise<Plan>;
-  /** Settings of the rack file that have to be as they were when the first machine was installed; none when left out. */
+  /** Selects the settings that must be unchanged since the first install. By default none. */
   readonly isFixed?: (path: string) => boolean;
-  /** Machines that boot are served while this runs. */
+  /** Network boots are served while this runs. */
   readonly work: (rack: OpenRack) => Promise<RunOutcome>;
 }
 
 /**
- * Runs a command on a rack: completes the rack file by what its classes choose, opens the rack, says so in the journal,
- * serves boots, works, and leaves everything closed. `jobOf` is given the options with the complete rack file;
- * `chooseWithin` is how long machines may take to come up that classes choose, absent: only those that were chosen
- * before. Never throws: how it ended is the event `run.finished` and the exit code.
+ * Runs a command on a rack: adds class-selected machines, opens the rack, journals the start, serves boots, runs the
+ * job and closes everything. `jobOf` receives the options with the completed rack file. `chooseWithin` is how long to
+ * wait for machines that classes select; if absent, only earlier selections are used. Never throws: the outcome is
+ * reported by the `run.finished` event and the exit code.
  */
 export async function runOnRack<Options extends RackOptions>(
   options: Options,

@@ -4,14 +4,14 @@ import type { PlanResult } from '../../core/plan/run-plan.ts';
 
 /** How a run on a rack ended. */
 export type RunOutcome =
-  /** All of it is true now; `what` says so in words. */
+  /** The run succeeded; `what` is the success message. */
   | { readonly kind: 'done'; readonly what: string; readonly next?: string }
-  /** A plan was shown, with so many steps to do, and nothing was done. */
+  /** A plan with this many pending steps was shown, and nothing was changed. */
   | { readonly kind: 'shown'; readonly steps: number; readonly next?: string }
   | { readonly kind: 'interrupted' }
   | { readonly kind: 'failed'; readonly faults: readonly Fault[] };
 
-/** What a plan that did not get to its end comes to; `undefined` when everything was done. */
+/** The outcome of an incomplete plan; `undefined` if all steps are done. */
 export function outcomeOf({ failed, held, interrupted }: PlanResult): RunOutcome | undefined {
   if (failed.length > 0) return { kind: 'failed', faults: failed.map(({ fault }) => fault) };
   return interrupted || held.length > 0 ? { kind: 'interrupted' } : undefined;
@@ -26,7 +26,7 @@ const finished = (outcome: string, exitCode: ExitCode, next?: string): Finished 
   ...(next === undefined ? {} : { next }),
 });
 
-/** The last event of a run (docs/exit-codes.md). `resume` is the command line that goes on. */
+/** Builds the final event of a run (docs/exit-codes.md). `resume` is the command line that resumes it. */
 export function describeOutcome(outcome: RunOutcome, resume: string): Finished {
   switch (outcome.kind) {
     case 'done':
@@ -39,13 +39,13 @@ export function describeOutcome(outcome: RunOutcome, resume: string): Finished {
       const [first] = outcome.faults;
       const same = outcome.faults.every((fault) => fault.exitCode === first?.exitCode);
       const exitCode = same ? (first?.exitCode ?? 1) : 1;
-      // Other faults say themselves what to do; only a deadline asks for the same again.
+      // Only a timeout suggests rerunning the command. Other faults have their own remedy.
       return finished('not finished', exitCode, exitCode === 6 ? resume : undefined);
     }
   }
 }
 
-/** The last event of a run that a fault stopped. */
+/** Builds the final event of a run that a fault stopped. */
 export const describeStop = (fault: Fault): Finished => ({
   ...finished('stopped', fault.exitCode),
   fault: viewOf(fault),

@@ -5,10 +5,10 @@ import type { Plan } from '../../core/plan/step.ts';
 import type { OpenRack } from './open-rack.ts';
 import type { RunOutcome } from './run-outcome.ts';
 
-/** A dry run: asks every step and its gates once, and changes nothing. What would end a step is how it ends. */
+/** A dry run: checks every step and its gates once, and changes nothing. It fails if a step would fail. */
 export async function tryOut({ journal, options, glance }: OpenRack, view: PlanView, plan: Plan): Promise<RunOutcome> {
   const { open, faults } = await glance.during(() => checkPlan(plan, journal, options.stop));
-  // Why a machine is not written is told with the checks; the rest of the plan is one all the same.
+  // The checks already report blocked machines, and the rest of the plan is still valid.
   const heldBack = new Set(view.machines.filter(({ blockedBy }) => blockedBy !== undefined).map(({ name }) => name));
   const grave = faults.filter(({ step: { machine } }) => machine === undefined || !heldBack.has(machine));
   for (const { step, fault } of grave)

@@ -10,16 +10,16 @@ import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 import { estimatedMinutes, estimatePlan, type LearnedMinutes } from './estimate-steps.ts';
 
-/** The disks that a plan writes, by machine: what the operator is asked for and what the journal remembers. */
+/** The disks that a plan writes, by machine. The operator approves them and the journal records them. */
 export type DisksToWrite = ReadonlyMap<string, { readonly disk: Disk; readonly id: DiskId }>;
 
-/** Machines in maintenance mode get a disk written; machines that run from their disk do not. */
+/** Resolves the install disk of each machine in maintenance mode. Machines that run from disk are not written. */
 export function disksToWrite(spec: RackSpec, rack: Rack, memory: Pick<RackMemory, 'installOf'>): DisksToWrite {
   const disks = new Map<string, { disk: Disk; id: DiskId }>();
   for (const entry of spec.machines) {
     const resolution = resolveMachine(entry, spec, rack);
     if (resolution.kind !== 'found' || resolution.machine.talos?.mode !== 'maintenance') continue;
-    // One whose install was begun is not written anew by this run, unless it had no effect; then it was approved.
+    // A started install is repeated only if it had no effect, and then its disk is already approved.
     if (memory.installOf(entry.name).isBegun) continue;
     const choice = resolveDisk(entry.disk, resolution.machine.talos.disks);
     if (choice.kind === 'one') disks.set(entry.name, { disk: choice.disk, id: choice.id });
@@ -32,12 +32,14 @@ export interface Viewed {
   readonly rack: Rack;
   readonly disks: DisksToWrite;
   readonly checks: readonly CheckResult[];
-  /** By machine: the checks that stand in the way of writing it. */
+  /** Keyed by machine: the checks that block writes to it. */
   readonly blocked: ReadonlyMap<string, readonly string[]>;
   readonly learned?: LearnedMinutes;
 }
 
-/** SHA-256 over what is written and where: machine, identity, address, and the disk that `diskOf` gives for its name. */
+/**
+ * SHA-256 of what is written where: each machine, its identity and address, and the disk that `diskOf` returns for it.
+ */
 export const digestPlan = (
   spec: RackSpec,
   machines: readonly PlannedMachine[],
@@ -50,7 +52,7 @@ export const digestPlan = (
   return sha256Hex(JSON.stringify([spec.name, spec.talos, spec.network.vip, approved]));
 };
 
-/** A plan as the operator sees it. */
+/** Builds the plan view shown to the operator. */
 export async function viewPlan({ spec, rack, disks, checks, blocked, learned }: Viewed, plan: Plan): Promise<PlanView> {
   const machines = spec.machines.map((entry): PlannedMachine => {
     const resolution = resolveMachine(entry, spec, rack);

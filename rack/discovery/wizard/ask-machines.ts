@@ -5,7 +5,7 @@ import { readingOf, selectorOf, writableDisks } from '../render-entry.ts';
 import { proposedControlPlanes, type StarterEntry } from '../render-starter.ts';
 import { type Interview, listIn } from './question.ts';
 
-/** The disks that a rack file could name. */
+/** The disks that a selector can uniquely match. */
 function choicesOf(machine: Machine) {
   const disks = writableDisks(machine) ?? [];
   return disks.flatMap((disk) => {
@@ -14,7 +14,7 @@ function choicesOf(machine: Machine) {
   });
 }
 
-/** Whether it has told of a disk that Talos could go on. */
+/** Whether the machine has a disk that Talos can be installed on. */
 export const isInstallable = (machine: Machine): boolean => choicesOf(machine).length > 0;
 
 const describe = (machine: Machine) =>
@@ -22,10 +22,10 @@ const describe = (machine: Machine) =>
 
 const unknownIn = (answer: string, numbers: readonly string[]) => {
   const unknown = listIn(answer).find((word) => !numbers.includes(word));
-  return unknown === undefined ? undefined : `${unknown} is not the number of a machine that takes part.`;
+  return unknown === undefined ? undefined : `${unknown} is not the number of an included machine.`;
 };
 
-/** Which machines take part, as what, and on which disk. Control planes come first. */
+/** Prompts for the machines to include, their roles and their install disks. Returns control planes first. */
 export function* askMachines(machines: readonly Machine[]): Interview<readonly StarterEntry[]> {
   const all = machines.map((_, at) => String(at + 1));
   const without = (answer: string) => all.filter((number) => !listIn(answer).includes(number));
@@ -33,28 +33,29 @@ export function* askMachines(machines: readonly Machine[]): Interview<readonly S
     yield {
       id: 'left-out',
       explains: [
-        'These machines have come:',
+        'Discovered machines:',
         ...machines.flatMap((machine, at) => [
           `  ${at + 1}. ${describe(machine)}`,
           ...choicesOf(machine).map(({ about }) => `       ${about}`),
         ]),
       ],
-      asks: 'Numbers of those that are not to be in the cluster',
+      asks: 'Numbers of the machines to exclude from the cluster',
       proposed: 'none',
-      refuses: (answer) => unknownIn(answer, all) ?? (without(answer).length === 0 ? 'One has to stay.' : undefined),
+      refuses: (answer) =>
+        unknownIn(answer, all) ?? (without(answer).length === 0 ? 'At least one machine must remain.' : undefined),
     },
   );
   const leading = listIn(
     yield {
       id: 'control-planes',
       explains: [
-        'Control planes keep the state of the cluster: three can lose one, five can lose two. All others are workers.',
+        'Control planes run etcd: three tolerate one failure, five tolerate two. All other machines are workers.',
       ],
       asks: 'Numbers of the control planes',
       proposed: taking.slice(0, proposedControlPlanes(taking.length)).join(' '),
       refuses: (answer) =>
         unknownIn(answer, taking) ??
-        (new Set(listIn(answer)).size % 2 === 0 ? 'Their number has to be odd.' : undefined),
+        (new Set(listIn(answer)).size % 2 === 0 ? 'Choose an odd number of control planes.' : undefined),
     },
   );
   const numbered = (numbers: readonly string[]) => machines.filter((_, at) => numbers.includes(String(at + 1)));
@@ -70,22 +71,22 @@ export function* askMachines(machines: readonly Machine[]): Interview<readonly S
   return entries;
 }
 
-/** Its selector; `undefined` for a machine with one disk. None of several is proposed. */
+/** Prompts for the install disk, with no default. Returns its selector, or `undefined` if there is only one disk. */
 function* askDisk(name: string, machine: Machine): Interview<string | undefined> {
   if (writableDisks(machine)?.length === 1) return undefined;
   const choices = choicesOf(machine);
   const chosen = (answer: string) => choices.find((_, at) => answer === String(at + 1))?.selector;
   return chosen(
     yield {
-      // A number means nothing any more when the disks are others by now.
+      // The id includes the disks, so that a saved number is discarded if they change.
       id: ['disk', machine.id, ...choices.map(({ selector }) => selector)].join(' '),
       explains: [
         `${name} is ${describe(machine)}`,
-        'Talos goes on one of its disks. What is on that one is lost, later and after another question:',
+        'Choose the install disk. Its data will be lost, but only later and after another confirmation:',
         ...choices.map(({ about }, at) => `  ${at + 1}. ${about}`),
       ],
-      asks: `Number of the disk for Talos on ${name}`,
-      refuses: (answer) => (chosen(answer) === undefined ? `Type a number from 1 to ${choices.length}.` : undefined),
+      asks: `Number of the install disk for ${name}`,
+      refuses: (answer) => (chosen(answer) === undefined ? `Enter a number from 1 to ${choices.length}.` : undefined),
     },
   );
 }

@@ -6,7 +6,7 @@ import { renderStarter } from '../render-starter.ts';
 import { askRack } from './ask-rack.ts';
 import { type Answers, runInterview } from './run-interview.ts';
 
-/** Four machines at 10.0.0.101 and on; the last has disks of these serials, the others one each. */
+/** Four machines from 10.0.0.101 on. The last has disks with these serials; the others have one disk each. */
 function machinesWith(serials: readonly string[]) {
   const observations = [1, 2, 3, 4].map((number) => {
     const seen = observationOf(number);
@@ -44,13 +44,13 @@ async function sit(typed: readonly string[], earlier: Answers = {}, serials = ['
 const usual = ['', '', '2', '', '', '', '', '10.0.0.10', ''];
 
 describe('the wizard', () => {
-  it('needs a disk and the shared address, and proposes all else of a rack file that is accepted', async () => {
+  it('requires only a disk and the VIP, and proposes the rest of a valid rack file', async () => {
     const { spec } = await sit(usual);
     expect(spec?.machines.map(({ name }) => name)).toEqual(['cp-1', 'cp-2', 'cp-3', 'node-1']);
     expect(spec?.machines[3]).toMatchObject({ role: 'worker', address: '10.0.0.104', disk: { serial: 'LARGE' } });
   });
 
-  it('writes what it is told instead', async () => {
+  it('uses answers instead of the defaults', async () => {
     const { spec } = await sit([
       '1, 2',
       '4',
@@ -73,28 +73,28 @@ describe('the wizard', () => {
   });
 
   it.each([
-    [0, '1 2 3 4', 'One has to stay.'],
-    [1, '1 2 2', 'Their number has to be odd.'],
-    [1, '7', '7 is not the number of a machine that takes part.'],
-    [2, '', 'Only you can say this.'],
-    [2, '0', 'Type a number from 1 to 2.'],
-    [7, '10.0.0.1', '10.0.0.1 is the address of this computer.'],
-    [8, '10.0.0.8', '10.0.0.10 is the address of Kubernetes.'],
-    [8, '10.0.0.253', '10.0.0.255 is no address of a host in 10.0.0.0/24.'],
-  ])('asks question %i again after "%s"', async (at, slip, why) => {
+    [0, '1 2 3 4', 'At least one machine must remain.'],
+    [1, '1 2 2', 'Choose an odd number of control planes.'],
+    [1, '7', '7 is not the number of an included machine.'],
+    [2, '', 'An answer is required.'],
+    [2, '0', 'Enter a number from 1 to 2.'],
+    [7, '10.0.0.1', '10.0.0.1 is already used by this host.'],
+    [8, '10.0.0.8', '10.0.0.10 is already used by the VIP.'],
+    [8, '10.0.0.253', '10.0.0.255 is not a host address in 10.0.0.0/24.'],
+  ])('repeats question %i after "%s"', async (at, slip, why) => {
     const { said, spec } = await sit(usual.toSpliced(at, 0, slip));
     expect(said).toContain(why);
     expect(spec).toEqual((await sit(usual)).spec);
   });
 
-  it('goes on wherever it was left', async () => {
+  it('resumes from any question', async () => {
     for (const at of usual.keys()) {
       const left = await sit(usual.slice(0, at));
       expect([left.spec, (await sit(usual.slice(at), left.kept)).spec]).toEqual([undefined, (await sit(usual)).spec]);
     }
   });
 
-  it('asks for a disk again when the disks of that machine have changed places since', async () => {
+  it("prompts for a disk again if the machine's disks were reordered", async () => {
     expect((await sit([], (await sit(usual)).kept, ['LARGE', 'SMALL'])).spec).toBeUndefined();
   });
 });

@@ -1,45 +1,46 @@
 import { parseIpv4, renderIpv4 } from '../../../core/values/ipv4.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { type Starter, type StarterEntry, subnetOf } from '../render-starter.ts';
 import { askMachines } from './ask-machines.ts';
 import { type Interview, listIn, reasonNotFree } from './question.ts';
 
-/** All that a rack file needs beside what is `known`. `own`: the address of this computer in that network. */
+/** Prompts for the rack file values that `known` lacks. `own` is this host's address on the machine network. */
 export function* askRack(known: Starter & { readonly subnet: string }, own: string): Interview<Starter> {
   const subnet = subnetOf(known.machines) ?? known.subnet;
   const entries = yield* askMachines(known.machines);
   const name = yield {
     id: 'name',
-    explains: ['The cluster has a name for life. Its kubeconfig is called so.'],
-    asks: 'Name of the cluster',
+    explains: ['The cluster name cannot be changed later. It also names the kubeconfig.'],
+    asks: 'Cluster name',
     proposed: known.name,
     refuses: (answer) =>
       /^[a-z]([a-z\d-]{0,61}[a-z\d])?$/.test(answer)
         ? undefined
-        : 'Take small letters, digits and hyphens, with a letter first.',
+        : 'Use lower-case letters, digits and hyphens, starting with a letter.',
   };
-  const taken = new Map(known.machines.map(({ address = '', id }) => [address, `the machine ${id}`]));
+  const taken = new Map(known.machines.map(({ address = '', id }) => [address, `machine ${id}`]));
   const [gateway] = listIn(
     yield {
       id: 'gateway',
-      explains: ['Machines fetch their images through a router. Without one they need mirrors: docs/rack-file.md.'],
-      asks: `Address of the router in ${subnet}`,
+      explains: [
+        'Machines pull images through the gateway. Without one they need registry mirrors: see docs/rack-file.md.',
+      ],
+      asks: `Default gateway in ${subnet}`,
       proposed: 'none',
       refuses: (answer) => (answer === 'none' ? undefined : reasonNotFree(answer, subnet, taken)),
     },
   );
-  taken.set(own, 'this computer').set(gateway ?? '', 'the router');
-  const nameservers = yield* askServers('DNS servers', 'Registries are found by their names.');
-  const timeServers = yield* askServers('time servers', 'etcd waits for the right time.');
+  taken.set(own, 'this host').set(gateway ?? '', 'the gateway');
+  const nameservers = yield* askServers('DNS servers', 'Machines resolve registry names by DNS.');
+  const timeServers = yield* askServers('time servers', 'etcd does not start until the clock is synchronized by NTP.');
   const vip = yield {
     id: 'vip',
-    explains: [
-      'Control planes share one more address, at which Kubernetes answers. Nobody may use it, and no DHCP server give it away.',
-    ],
-    asks: `Shared address in ${subnet}`,
+    explains: ['The control planes share a VIP for the Kubernetes API. It must be unused and outside any DHCP pool.'],
+    asks: `Control plane VIP in ${subnet}`,
     proposed: known.vip,
     refuses: (answer) => reasonNotFree(answer, subnet, taken),
   };
-  const chosen = yield* askAddresses(entries, subnet, taken.set(vip, 'Kubernetes'));
+  const chosen = yield* askAddresses(entries, subnet, taken.set(vip, 'the VIP'));
   return { ...known, name, gateway, nameservers, timeServers, vip, chosen };
 }
 
@@ -47,11 +48,11 @@ function* askServers(what: string, why: string): Interview<readonly string[]> {
   return listIn(
     yield {
       id: what,
-      explains: [`${why} Without ${what} of yours, Talos asks public ones.`],
+      explains: [`${why} Without your own ${what}, Talos uses public ones.`],
       asks: `Addresses of ${what}`,
       proposed: 'none',
       refuses: (answer) =>
-        listIn(answer).every((word) => parseIpv4(word) !== undefined) ? undefined : 'Type IPv4 addresses, or none.',
+        listIn(answer).every((word) => parseIpv4(word) !== undefined) ? undefined : 'Enter IPv4 addresses, or none.',
     },
   );
 }
@@ -68,9 +69,9 @@ function* askAddresses(
   const first = yield {
     id: 'addresses',
     explains: [
-      'An installed machine has a fixed address. They can keep those that they have, if you take these out of the pool of your DHCP server.',
+      'Installed machines have static addresses. They can keep their current ones if you remove those from your DHCP pool.',
     ],
-    asks: `First of ${entries.length} free addresses in a row`,
+    asks: `First address of a free range for ${plural(entries.length, 'machine')}`,
     proposed: 'keep',
     refuses: (answer) =>
       answer === 'keep'

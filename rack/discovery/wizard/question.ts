@@ -1,30 +1,30 @@
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../../core/values/ipv4.ts';
 
-/** One thing that only the operator can say of a new rack. */
+/** A wizard prompt for one value of a new rack. */
 export interface Question {
-  /** Under it the answer is kept. */
+  /** The key that the answer is saved under. */
   readonly id: string;
-  /** What he has to know for it, in lines. */
+  /** Help text, one string per line. */
   readonly explains: readonly string[];
   readonly asks: string;
-  /** What an empty line means; absent where nobody guesses. */
+  /** The default answer; absent if there is no safe default. */
   readonly proposed?: string | undefined;
-  /** Why an answer is not taken; `undefined` when it is. */
+  /** Returns why an answer is invalid, or `undefined` if it is valid. */
   readonly refuses: (answer: string) => string | undefined;
 }
 
-/** Asks one question after another, is handed each answer, and ends in what follows from them. */
+/** A generator that yields questions, receives their answers and returns the result. */
 export type Interview<Result> = Generator<Question, Result, string>;
 
-/** The parts of an answer that is a list, or `none`. */
+/** Splits a list answer; `none` is the empty list. */
 export const listIn = (answer: string): readonly string[] =>
   answer === 'none' ? [] : answer.split(/[\s,]+/).filter((word) => word !== '');
 
-/** Why an address cannot be given away. `taken`: who has which. */
+/** Why an address cannot be assigned. `taken` maps addresses to their owners. */
 export function reasonNotFree(address: string, subnet: string, taken: ReadonlyMap<string, string>): string | undefined {
   const [range, value] = [parseIpv4Subnet(subnet), parseIpv4(address)];
   if (range === undefined || value === undefined || !isHostOf(range, value))
-    return `${address} is no address of a host in ${subnet}.`;
+    return `${address} is not a host address in ${subnet}.`;
   const owner = taken.get(address);
-  return owner === undefined ? undefined : `${address} is the address of ${owner}.`;
+  return owner === undefined ? undefined : `${address} is already used by ${owner}.`;
 }

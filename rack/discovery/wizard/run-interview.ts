@@ -1,17 +1,20 @@
 import type { Interview } from './question.ts';
 
-/** By the id of their questions. */
+/** Keyed by question id. */
 export type Answers = Readonly<Record<string, string>>;
 
 export interface Dialogue {
   readonly say: (line: string) => void;
-  /** `undefined`: the operator has left. */
+  /** Resolves to `undefined` if the operator quits. */
   readonly ask: (prompt: string) => Promise<string | undefined>;
-  /** Is handed all answers after each new one. */
+  /** Called with all answers after each new one. */
   readonly keep: (answers: Answers) => Promise<void>;
 }
 
-/** Asks what `earlier` has no good answer to, until the answer is good. `undefined` when the operator leaves before the end. */
+/**
+ * Prompts for each question without a valid answer in `earlier`, until it has one. Returns `undefined` if the operator
+ * quits.
+ */
 export async function runInterview<Result>(
   interview: Interview<Result>,
   earlier: Answers,
@@ -22,7 +25,7 @@ export async function runInterview<Result>(
   while (next.done !== true) {
     const { id, explains, asks, proposed, refuses } = next.value;
     let answer = answers[id] ?? '';
-    const objection = () => (answer === '' ? 'Only you can say this.' : refuses(answer));
+    const objection = () => (answer === '' ? 'An answer is required.' : refuses(answer));
     for (const line of objection() === undefined ? [`${asks}: ${answer}`] : ['', ...explains]) say(line);
     while (objection() !== undefined) {
       const typed = await ask(proposed === undefined ? `${asks}: ` : `${asks} [${proposed}]: `);

@@ -32,13 +32,13 @@ const choose = (network: object | undefined, more: Partial<MachineSpec> = {}) =>
 const bond = (members: object[], more: object = {}) => ({ bond: { mode: 'active-backup', members, ...more } });
 
 describe('chooseLinks', () => {
-  it('takes the link that is named by MAC address, else the one that the machine answers on', () => {
+  it('picks the link with the entry MAC address, otherwise the one that the machine responds on', () => {
     expect(choose(undefined)).toEqual({ link: 'eno1' });
     expect(choose(undefined, { mac: mac(3) })).toEqual({ link: 'enp65s0f0' });
     expect(choose(undefined, { mac: undefined })).toEqual({ link: 'eno1' });
   });
 
-  it('takes the ports of a bond by MAC address, name or driver, each once and only physical ones', () => {
+  it('picks bond ports by MAC address, name or driver, once each and physical only', () => {
     const both = { link: 'bond0', members: ['enp65s0f0', 'enp65s0f1'] };
     expect(choose(bond([{ mac: mac(3) }, { mac: mac(4) }]))).toEqual(both);
     expect(choose(bond([{ name: 'enp65s0f*' }], { count: 2 }))).toEqual(both);
@@ -46,7 +46,7 @@ describe('chooseLinks', () => {
     expect(choose(bond([{ driver: 'mlx5_core', minSpeedMbps: 10_000 }]))).toMatchObject({ members: ['enp65s0f0'] });
   });
 
-  it('takes further links, each exactly one', () => {
+  it('picks exactly one port for each additional link', () => {
     expect(choose({ links: [{ mac: mac(3) }, { name: 'enp65s0f1' }] })).toEqual({
       link: 'eno1',
       ports: ['enp65s0f0', 'enp65s0f1'],
@@ -54,16 +54,28 @@ describe('chooseLinks', () => {
   });
 
   it.each<[string, object, RegExp]>([
-    ['a bond port is not there', bond([{ mac: mac(9) }]), /network\.bond\.members\[0\] of node-1 fits no link/],
-    ['a bond has another number of ports', bond([{ driver: 'mlx5_core' }], { count: 3 }), /is of 3 ports, and 2 fit/],
-    ['a further link fits two', { links: [{ driver: 'mlx5_core' }] }, /network\.links\[0\] of node-1 fits 2 links/],
-    ['a further link carries the address', { links: [{ name: 'eno1' }] }, /fits eno1, which is the link with its/],
+    ['a bond port is missing', bond([{ mac: mac(9) }]), /network\.bond\.members\[0\] of node-1 matches no link/],
     [
-      'a further link is in the bond',
-      { ...bond([{ driver: 'mlx5_core' }]), links: [{ mac: mac(3) }] },
-      /fits enp65s0f0, which is network\.bond\.members\[0\] already/,
+      'a bond has the wrong number of ports',
+      bond([{ driver: 'mlx5_core' }], { count: 3 }),
+      /requires 3 ports, but matches 2/,
     ],
-  ])('refuses to guess when %s, and shows the links that there are', (_what, network, says) => {
+    [
+      'an additional link matches two ports',
+      { links: [{ driver: 'mlx5_core' }] },
+      /network\.links\[0\] of node-1 matches 2 links/,
+    ],
+    [
+      'an additional link carries the machine address',
+      { links: [{ name: 'eno1' }] },
+      /matches eno1, which is already the link with/,
+    ],
+    [
+      'an additional link is in the bond',
+      { ...bond([{ driver: 'mlx5_core' }]), links: [{ mac: mac(3) }] },
+      /matches enp65s0f0, which is already network\.bond\.members\[0\]/,
+    ],
+  ])('fails and lists the available links when %s', (_what, network, says) => {
     expect(() => choose(network)).toThrow(
       expect.objectContaining({
         code: 'installer/link-unclear',

@@ -1,13 +1,14 @@
 import { defineFault } from '../../../core/fault.ts';
 import type { Link, TalosObservation } from '../../../core/machines/machine.ts';
 import type { LinkSelector, MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../../core/values/plural.ts';
 
 const noLink = defineFault<{ name: string; address: string }>('installer/no-link', {
   kind: 'operator',
   title: ({ name, address }) =>
-    `Nobody can tell which network link of ${name} is to have its address: none carries ${address}`,
-  state: ({ name }) => `Nothing was written on ${name}.`,
-  remedy: ({ name }) => `Give ${name} the mac of that link in the rack file.`,
+    `Cannot determine which network link of ${name} should get its address: no physical link has ${address}`,
+  state: ({ name }) => `Nothing was written to ${name}.`,
+  remedy: ({ name }) => `Set the mac of ${name} in the rack file to that of the link.`,
 });
 
 const linkUnclear = defineFault<{ name: string; where: string; why: string; links: readonly string[] }>(
@@ -16,25 +17,25 @@ const linkUnclear = defineFault<{ name: string; where: string; why: string; link
     kind: 'operator',
     exitCode: 4,
     title: ({ name, where, why, links }) =>
-      `${where} of ${name} ${why}; its links are:${links.map((link) => `\n    ${link}`).join('')}`,
-    state: ({ name }) => `Nothing was written on ${name}.`,
-    remedy: () => 'Correct the selector in the rack file, plug the missing port in, and run the same command again.',
+      `${where} of ${name} ${why}; available links:${links.map((link) => `\n    ${link}`).join('')}`,
+    state: ({ name }) => `Nothing was written to ${name}.`,
+    remedy: () => 'Correct the selector in the rack file or connect the missing port, then run the same command again.',
   },
 );
 
-/** Which of the links that a machine shows its config is about, by kernel name. */
+/** The links that a machine's config refers to, by kernel name. */
 export interface ChosenLinks {
-  /** The one that gets the machine's address, when it has no bond. */
+  /** The link that gets the machine address, if there is no bond. */
   readonly link: string;
   /** The ports of its bond. */
   readonly members?: readonly string[];
-  /** Its further links, in the order of the rack file. */
+  /** Its additional links, in rack file order. */
   readonly ports?: readonly string[];
 }
 
 /**
- * The links of a machine by what the rack file says of them; never a guess. Faults `installer/no-link`, and
- * `installer/link-unclear` when a selector fits none, too many, or a link twice.
+ * Resolves a machine's link selectors, without guessing. Faults: `installer/no-link`, and `installer/link-unclear` if a
+ * selector matches no link, too many, or one that is already used.
  */
 export function chooseLinks(entry: MachineSpec, observation: TalosObservation): ChosenLinks {
   const { bond, links: further = [] } = entry.network ?? {};
@@ -44,7 +45,7 @@ export function chooseLinks(entry: MachineSpec, observation: TalosObservation): 
   const taken = new Map<string, string>();
   const take = (where: string, link: Link) => {
     const other = taken.get(link.name);
-    if (other !== undefined) throw refuse(where, `fits ${link.name}, which is ${other} already`);
+    if (other !== undefined) throw refuse(where, `matches ${link.name}, which is already ${other}`);
     taken.set(link.name, where);
     return link.name;
   };
@@ -52,28 +53,31 @@ export function chooseLinks(entry: MachineSpec, observation: TalosObservation): 
   const members = bond?.members.flatMap((selector, at) => {
     const where = `network.bond.members[${at}]`;
     const fitting = physical.filter((link) => fits(selector, link));
-    if (fitting.length === 0) throw refuse(where, 'fits no link');
-    if (selector.mac !== undefined && fitting.length > 1) throw refuse(where, `fits ${fitting.length} links`);
-    // A port may be meant by its MAC address and by what it is.
+    if (fitting.length === 0) throw refuse(where, 'matches no link');
+    if (selector.mac !== undefined && fitting.length > 1) throw refuse(where, `matches ${fitting.length} links`);
+    // A port may match several selectors, for example by MAC address and by driver.
     return fitting.filter(({ name }) => !taken.has(name)).map((link) => take(where, link));
   });
   if (bond?.count !== undefined && members?.length !== bond.count) {
-    throw refuse('network.bond', `is of ${bond.count} ports, and ${members?.length ?? 0} fit`);
+    throw refuse('network.bond', `requires ${plural(bond.count, 'port')}, but matches ${members?.length ?? 0}`);
   }
   const link = bond === undefined ? chooseLink(entry, observation) : bond.name;
   const [carrier] = bond === undefined ? physical.filter(({ name }) => name === link) : [];
-  if (carrier !== undefined) take('the link with its address', carrier);
+  if (carrier !== undefined) take('the link with the machine address', carrier);
   const ports = further.map((selector, at) => {
     const where = `network.links[${at}]`;
     const [port, ...more] = physical.filter((one) => fits(selector, one));
-    if (port === undefined) throw refuse(where, 'fits no link');
-    if (more.length > 0) throw refuse(where, `fits ${more.length + 1} links; allowed: exactly one`);
+    if (port === undefined) throw refuse(where, 'matches no link');
+    if (more.length > 0) throw refuse(where, `matches ${more.length + 1} links; allowed: exactly one`);
     return take(where, port);
   });
   return { link, ...(members === undefined ? {} : { members }), ...(ports.length === 0 ? {} : { ports }) };
 }
 
-/** Kernel name of the link that gets the machine's address: the one named by MAC, else the one it answers on now. */
+/**
+ * Kernel name of the link for the machine address: the one with the entry's MAC address, otherwise the one that it
+ * responds on.
+ */
 function chooseLink(entry: MachineSpec, { links, addresses, address }: TalosObservation): string {
   const named = links.find((link) => link.isPhysical && link.mac === entry.mac);
   if (named !== undefined) return named.name;
@@ -83,7 +87,7 @@ function chooseLink(entry: MachineSpec, { links, addresses, address }: TalosObse
   return physical.name;
 }
 
-/** What was not observed of a link does not fit. */
+/** An unknown property does not match. */
 function fits({ mac, name, driver, minSpeedMbps }: LinkSelector, link: Link): boolean {
   return (
     (mac === undefined || link.mac === mac) &&
@@ -93,7 +97,7 @@ function fits({ mac, name, driver, minSpeedMbps }: LinkSelector, link: Link): bo
   );
 }
 
-/** `*` stands for any text. */
+/** `*` is a wildcard. */
 function matches(pattern: string, text: string): boolean {
   const parts = pattern.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`));
   return new RegExp(`^${parts.join('.*')}$`).test(text);

@@ -26,7 +26,7 @@ const disk: Disk = {
   signatures: [],
 };
 
-/** A machine that no entry means; with so much memory, or with none that is known. */
+/** A machine that matches no entry, with this much memory or an unknown amount. */
 const stranger = (last: number, memoryGiB?: number, more: Partial<TalosObservation> = {}): Machine => ({
   id: machineIdOf(mac(last)),
   macs: [mac(last)],
@@ -55,7 +55,7 @@ const chosenOf = ({ machines }: RackSpec) =>
   machines.filter((one) => one.isChosen).map((one) => [one.name, one.mac, one.address]);
 
 describe('chooseMachines', () => {
-  it('chooses the machines that fit, names them and gives them addresses, in whatever order they come up', () => {
+  it('selects matching machines and assigns names and addresses regardless of boot order', () => {
     const machines = [stranger(3, 512), stranger(1, 256), stranger(2, 64)];
     fc.assert(
       fc.property(fc.shuffledSubarray(machines, { minLength: 3 }), (order) => {
@@ -70,16 +70,16 @@ describe('chooseMachines', () => {
     );
   });
 
-  it('waits while too few are there, and does not guess between too many', () => {
+  it('waits if too few match and does not guess if too many do', () => {
     const few = chooseMachines(specWith(), rackOf(stranger(1, 256)), now);
     expect(chosenOf(few.spec)).toEqual([]);
-    expect(few.waiting.get('big')).toBe('1 of its 2 machines are there');
+    expect(few.waiting.get('big')).toBe('found 1 of 2 machines');
     const many = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256), stranger(3, 256)), now);
     expect(chosenOf(many.spec)).toEqual([]);
-    expect(many.waiting.get('big')).toMatch(/^3 machines fit it and it is for 2/);
+    expect(many.waiting.get('big')).toMatch(/^3 machines match, but the class needs 2/);
   });
 
-  it('holds a machine that fits two classes, and says so', () => {
+  it('holds a machine that matches two classes and reports why', () => {
     const nvme = {
       ...big,
       selector: 'machine.disks.exists(d, d.transport == "nvme")',
@@ -93,34 +93,34 @@ describe('chooseMachines', () => {
     expect(bootIntent(both, { spec, rack: rackOf(both), isInstalled: () => false })).toMatchObject({ kind: 'hold' });
   });
 
-  it('does not choose by a fact that nobody could read', () => {
+  it('does not select by an unknown fact', () => {
     const dark = stranger(1);
     const { spec } = chooseMachines(specWith(), rackOf(dark, stranger(2, 256)), now);
     expect(chosenOf(spec)).toEqual([]);
     expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(/nobody can tell yet whether it is of the class big/);
   });
 
-  it('never chooses a machine of the rack file, one that is installed, or one with the MAC address of an entry', () => {
+  it('never selects a listed machine, an installed one, or one with the MAC address of an entry', () => {
     const [entry] = specWith().machines;
     const named = { ...stranger(1, 256), macs: [entry!.mac!], uuid: '11111111-2222-3333-4444-555555555555' };
     const installed = stranger(2, 256, { mode: 'configured' });
     const { waiting } = chooseMachines(specWith(), rackOf(named, installed, stranger(3, 256)), now);
-    expect(waiting.get('big')).toBe('1 of its 2 machines are there');
+    expect(waiting.get('big')).toBe('found 1 of 2 machines');
   });
 
-  it('gives a class with DHCP the addresses that its machines have', () => {
+  it('keeps the current addresses for a class with DHCP', () => {
     const dhcp = { ...big, addresses: undefined, network: { dhcp: true } };
     const { spec } = chooseMachines(specWith({ big: dhcp }), rackOf(stranger(1, 256), stranger(2, 256)), now);
     expect(chosenOf(spec).map(([, , address]) => address)).toEqual(['10.0.0.201', '10.0.0.202']);
   });
 });
 
-describe('a machine that a class may choose', () => {
+describe('a candidate for a class', () => {
   const talosless = (last: number): Machine => ({ id: machineIdOf(mac(last)), macs: [mac(last)] });
   const intent = (machine: Machine, spec: RackSpec) =>
     bootIntent(machine, { spec, rack: rackOf(machine), isInstalled: () => false });
 
-  it('is given Talos while the class has room, and is held without such a class or once it is full', () => {
+  it('boots Talos while the class has room, and is held if there is no such class or it is full', () => {
     expect(intent(talosless(1), specWith())).toMatchObject({ kind: 'boot' });
     expect(intent(talosless(1), exampleSpec())).toEqual({
       kind: 'hold',
@@ -135,16 +135,16 @@ describe('a machine that a class may choose', () => {
     });
   });
 
-  it('keeps a class from choosing while it was given Talos and has not told what it is', () => {
+  it('delays selection while it is booting Talos and not yet inspected', () => {
     const booted = { ...talosless(3), boot: { firmware: 'uefi-http', offered: 'http://10.0.0.2/talos-amd64.efi' } };
     const [one, two] = [stranger(1, 256), stranger(2, 256)];
     expect(chooseMachines(specWith(), rackOf(one, two), now).waiting.size).toBe(0);
     const { spec, waiting } = chooseMachines(specWith(), rackOf(one, two, booted), now);
     expect(spec.machines).toEqual(specWith().machines);
-    expect(waiting.get('big')).toMatch(/^2 machines fit it, and 1 more may/);
+    expect(waiting.get('big')).toMatch(/^2 machines match, and 1 more may/);
   });
 
-  it('keeps a class from choosing while it is silent, for a day', () => {
+  it('delays selection for a day while it is unreachable', () => {
     const [one, two] = [stranger(1, 256), stranger(2, 256)];
     const silent = (hoursAgo: number, memoryGiB = 256, more: Partial<TalosObservation> = {}): Machine => {
       const { talos, ...machine } = stranger(3, memoryGiB, more);
@@ -152,13 +152,13 @@ describe('a machine that a class may choose', () => {
       return { ...machine, lastSeen: at, lastReading: { at, observation: talos! } };
     };
     const reasonWith = (third: Machine) => chooseMachines(specWith(), rackOf(one, two, third), now).waiting.get('big');
-    expect(reasonWith(silent(1))).toMatch(/^2 machines fit it, and so did 52:54:00:00:10:03 within the last day/);
+    expect(reasonWith(silent(1))).toMatch(/^2 machines match, as did 52:54:00:00:10:03 within the last day/);
     expect(reasonWith(silent(25))).toBeUndefined();
     expect(reasonWith(silent(1, 64))).toBeUndefined();
     expect(reasonWith(silent(1, 256, { mode: 'configured' }))).toBeUndefined();
   });
 
-  it('boots its disk once it was chosen and is installed', () => {
+  it('boots from disk once it is selected and installed', () => {
     const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     const rack = rackOf(stranger(1));
     expect(bootIntent(stranger(1), { spec, rack, isInstalled: () => true })).toEqual({
@@ -174,7 +174,7 @@ describe('recallMachines', () => {
   const memoryOf = (entries: readonly JournalEntry[]) =>
     rackMemory({ entries, pastOf: () => ({ uncertain: false, confirmed: false }), append: async () => undefined });
 
-  it('knows the machines of an approved plan again, also when nothing of them can be seen', () => {
+  it('restores the machines of an approved plan even if they are unreachable', () => {
     const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     const recalled = recallMachines(specWith(), memoryOf(entriesOf(spec)), { withRemoved: false });
     expect(recalled.machines).toEqual(spec.machines);
@@ -182,7 +182,7 @@ describe('recallMachines', () => {
     expect(chooseMachines(recalled, rackOf(stranger(5, 999)), now).spec).toBe(recalled);
   });
 
-  it('gives the place of a machine that was removed to another one, until it is released', () => {
+  it('gives the slot of a removed machine to another one until it is released', () => {
     const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     const removed = { record: { type: 'machine.removed', machine: 'big-1', macs: [mac(1)] } };
     const entries = [...entriesOf(spec), removed] as ReturnType<typeof entriesOf>;
@@ -190,14 +190,14 @@ describe('recallMachines', () => {
     expect(chosenOf(recalled)).toEqual([['big-2', mac(2), '10.0.0.51']]);
     const replaced = chooseMachines(recalled, rackOf(stranger(2, 256), stranger(3, 256)), now).spec;
     expect(chosenOf(replaced)).toContainEqual(['big-1', mac(3), '10.0.0.50']);
-    // The name is another machine's from then on.
+    // From then on the name belongs to another machine.
     const since = [...entries, ...entriesOf(replaced)];
     expect(chosenOf(recallMachines(specWith(), memoryOf(since), { withRemoved: false }))).toHaveLength(2);
-    // A removal that was interrupted goes on.
+    // An interrupted removal resumes.
     expect(recallMachines(specWith(), memoryOf(entries), { withRemoved: true }).machines).toEqual(spec.machines);
   });
 
-  it('recalls nothing of a class that is gone, nor from a journal without a plan', () => {
+  it('restores nothing for a deleted class or from a journal without a plan', () => {
     const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     expect(recallMachines(exampleSpec(), memoryOf(entriesOf(spec)), { withRemoved: false }).machines).toHaveLength(2);
     expect(recallMachines(specWith(), memoryOf([]), { withRemoved: false })).toEqual(specWith());

@@ -5,26 +5,26 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 import { resolveMachineClass } from '../../../core/rack-spec/resolve-classes.ts';
 import { parseIpv4, renderIpv4 } from '../../../core/values/ipv4.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { type ChoosingClass, choosingClasses } from '../../file/classes/choosing-classes.ts';
 import { classOfMachine } from '../../file/classes/class-of-machine.ts';
 import { describeConflict } from '../describe-conflict.ts';
 import { isConcerned } from './resolve-machines.ts';
 
 export interface Choice {
-  /** With the machines that were chosen now; those of a class come together or not at all. */
+  /** The spec with the newly selected machines. A class gets all its machines at once or none. */
   readonly spec: RackSpec;
-  /** By class: why it has not got its machines. */
+  /** Keyed by class: why it is not filled yet. */
   readonly waiting: ReadonlyMap<string, string>;
 }
 
-/** A machine that fitted a class and is silent is expected back for so long: a server may take minutes to start, or be mended. */
+/** How long an unreachable machine that matched a class is expected to return. It may be rebooting or under repair. */
 const expectedFor: Millis = minutes(24 * 60);
 
 /**
- * The machines that the classes of the rack file choose among those that are there and that no entry means. A class gets
- * its machines when exactly as many fit as it wants: between more nobody guesses, and while one may still fit nobody
- * chooses, be it one that boots, or one that was seen within a day and is silent. Equal racks give equal choices. `now`:
- * milliseconds since 1970.
+ * Selects machines for each class from the discovered ones that match no entry. A class is filled only when exactly the
+ * required number match. It waits if more match, or if another still might: one that is booting, or one that was seen
+ * within a day and is unreachable. The result is deterministic. `now` is in epoch milliseconds.
  */
 export function chooseMachines(spec: RackSpec, rack: Rack, now: number): Choice {
   const waiting = new Map<string, string>();
@@ -34,7 +34,7 @@ export function chooseMachines(spec: RackSpec, rack: Rack, now: number): Choice 
     .filter((machine) => describeConflict(machine) === undefined)
     .filter((machine) => !spec.machines.some((entry) => isConcerned(entry, machine)));
   const strangers = free.filter(({ talos }) => talos?.mode === 'maintenance');
-  // It was given Talos and has not told yet what it is.
+  // Offered Talos, but not inspected yet.
   const unread = free.filter(({ talos, boot }) => talos === undefined && boot?.offered !== undefined);
   const silent = free.flatMap((machine) => {
     const { talos, boot, lastReading, lastSeen = lastReading?.at } = machine;
@@ -73,19 +73,19 @@ function waitingFor(
   const namesOf = (some: readonly Machine[]) => some.map(({ macs }) => macs[0] ?? '').join(', ');
   const seen = namesOf(fitting);
   if (fitting.length > open) {
-    return `${fitting.length} machines fit it and it is for ${open}: narrow its selector or take machines away (${seen})`;
+    return `${fitting.length} machines match, but the class needs ${open}: narrow the selector or disconnect machines (${seen})`;
   }
   if (fitting.length === open && doubtful.length > 0) {
-    return `${open} machines fit it, and ${doubtful.length} more may when more is known of them (${namesOf(doubtful)})`;
+    return `${plural(open, 'machine matches', 'machines match')}, and ${doubtful.length} more may match once fully inspected (${namesOf(doubtful)})`;
   }
   if (fitting.length === open && expected.length > 0) {
-    return `${open} machines fit it, and so did ${namesOf(expected)} within the last day, which is silent now: power it on, or let the selector leave it out`;
+    return `${plural(open, 'machine matches', 'machines match')}, as did ${namesOf(expected)} within the last day (now unreachable): power it on, or exclude it with the selector`;
   }
-  if (fitting.length === open) return `a machine of it has no address in network.subnet yet (${seen})`;
-  return `${(of.count ?? 0) - open + fitting.length} of its ${String(of.count)} machines are there`;
+  if (fitting.length === open) return `a matching machine has no address in network.subnet yet (${seen})`;
+  return `found ${(of.count ?? 0) - open + fitting.length} of ${plural(of.count ?? 0, 'machine')}`;
 }
 
-/** `undefined` when a machine cannot be told or has no address yet. */
+/** Returns `undefined` if a machine cannot be identified or has no address yet. */
 function entriesOf(
   { name, of }: ChoosingClass,
   fitting: readonly Machine[],

@@ -6,10 +6,10 @@ const noSuchMachine = defineFault<{ machine: string; known: readonly string[] }>
   exitCode: 4,
   title: ({ machine }) => `The rack file has no machine ${machine}`,
   state: () => 'Nothing was started.',
-  remedy: ({ known }) => `It has ${known.join(', ')}.`,
+  remedy: ({ known }) => `Machines in the rack file: ${known.join(', ')}.`,
 });
 
-/** The entry of that name. Fault `installer/no-such-machine`. */
+/** Returns the entry with this name. Fault: `installer/no-such-machine`. */
 export function ensureMachine({ machines }: Pick<RackSpec, 'machines'>, machine: string): MachineSpec {
   const entry = machines.find(({ name }) => name === machine);
   if (entry === undefined) throw noSuchMachine({ machine, known: machines.map(({ name }) => name) });

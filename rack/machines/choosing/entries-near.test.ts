@@ -6,7 +6,7 @@ import { entriesNear } from './entries-near.ts';
 import { isMeant } from './resolve-machines.ts';
 
 const mac = fc.nat(5).map((last) => macOfBytes(Uint8Array.of(0x52, 0x54, 0, 0, 0, last)));
-/** Few, so that they meet; each in both byte orders. */
+/** Few enough to collide, each in both byte orders. */
 const uuid = fc.constantFrom(
   ...['4c4c4544-0042-3510-8052-b4c04f593101', '44454c4c-4200-1035-8052-b4c04f593101'],
   ...['4c4c4544-0042-3510-8052-b4c04f593102', '44454c4c-4200-1035-8052-b4c04f593102'],
@@ -16,7 +16,7 @@ const entry = fc
   .record({ mac: maybe(mac), uuid: maybe(uuid) })
   .map((own): MachineSpec => ({ name: 'm', role: 'worker', address: '', disk: {}, ...own }));
 
-it('leaves out no entry that means a machine, and keeps their order', () => {
+it('returns every matching entry, in order', () => {
   const machine = fc.record({
     macs: fc.uniqueArray(mac),
     uuid: maybe(uuid),

@@ -1,15 +1,15 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { canonicalUuid } from '../../../core/values/smbios-uuid.ts';
 
-/** Places in the rack file, by what an entry cannot mean a machine without. */
+/** Rack file positions, keyed by the MAC address or UUID that an entry needs in order to match. */
 type Index = ReadonlyMap<string, readonly number[]>;
 
-/** Made once for each rack file. */
+/** Built once per rack file. */
 const indexes = new WeakMap<readonly MachineSpec[], Index>();
 
 /**
- * The entries that could mean a machine with one of these cards or UUIDs, in the order of the rack file. No other one can, and to look is
- * as quick in a rack of thousands.
+ * The only entries that can match a machine with one of these MAC addresses or UUIDs, in rack file order. The lookup
+ * time does not depend on the size of the rack.
  */
 export function entriesNear(
   { macs, uuids }: { readonly macs: readonly string[]; readonly uuids: readonly string[] },

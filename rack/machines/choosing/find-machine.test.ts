@@ -54,7 +54,7 @@ function find(
 }
 
 describe('machineFinder', () => {
-  it('finds the machine at the address where it was seen last, or at that of its config', async () => {
+  it('finds the machine at its last known address or its configured address', async () => {
     const early = find({ '10.0.0.200': answer('10.0.0.200', mac(1)) }, '10.0.0.200');
     expect(await early.found).toMatchObject({ address: '10.0.0.200' });
     expect(early.asked.toSorted()).toEqual(['10.0.0.11', '10.0.0.200']);
@@ -63,21 +63,21 @@ describe('machineFinder', () => {
     });
   });
 
-  it('does not believe an answer of another machine', async () => {
+  it('rejects a response from another machine', async () => {
     await expect(find({ '10.0.0.11': answer('10.0.0.11', mac(9)) }).found).rejects.toMatchObject({
       code: 'installer/no-answer',
       kind: 'environment',
-      message: '10.0.0.11 is answered by another machine, 52:54:00:00:00:09',
+      message: 'a different machine (52:54:00:00:00:09) responds at 10.0.0.11',
     });
   });
 
-  it('says why each address did not do', async () => {
+  it('reports why each address failed', async () => {
     await expect(find({}, '10.0.0.200').found).rejects.toThrow(
       '10.0.0.11 is of another cluster; 10.0.0.200 is of another cluster',
     );
   });
 
-  it('does not take a bug of ours for a machine that does not answer', async () => {
+  it('does not report a bug as an unreachable machine', async () => {
     const finder = machineFinder({
       spec: { machines: [entry] } as unknown as RackSpec,
       rack: () => ({ machines: new Map() }),
@@ -86,7 +86,7 @@ describe('machineFinder', () => {
     await expect(finder(entry, new AbortController().signal)).rejects.toMatchObject({ code: 'core/unexpected' });
   });
 
-  it('asks nobody when two machines answer to the entry', async () => {
+  it('queries no address if two machines match the entry', async () => {
     const lastReading = { at: 1, observation: answer('10.0.0.12', mac(1)) };
     const twin = { id: machineIdOf(mac(2)), macs: [mac(1), mac(2)], lastReading };
     const { asked, found } = find({}, undefined, twin, lastReading);

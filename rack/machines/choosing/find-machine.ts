@@ -5,14 +5,14 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 import { machineHeld, noAnswer } from '../machine-faults.ts';
 import { isMeant, resolveMachine } from './resolve-machines.ts';
 
-/** Reads one address now. */
+/** Inspects the machine at an address. */
 export type Look = (address: string, signal: AbortSignal) => Promise<TalosObservation>;
-/** Reads the machine of an entry now. Faults: `installer/no-answer`, `installer/machine-held`. */
+/** Inspects the machine of an entry. Faults: `installer/no-answer`, `installer/machine-held`. */
 export type FindMachine = (entry: MachineSpec, signal: AbortSignal) => Promise<TalosObservation>;
 
 /**
- * Asks for a machine at the address where it was seen last and at the one of its config, both at once, and believes
- * only an answer that carries its identity: an address can be answered by another machine.
+ * Queries a machine at its last known and its configured address in parallel. Accepts only a response with the
+ * machine's identity, because another machine may hold the address.
  */
 export function machineFinder({ spec, rack, look }: { spec: RackSpec; rack: () => Rack; look: Look }): FindMachine {
   return async (entry, signal) => {
@@ -33,7 +33,7 @@ export function machineFinder({ spec, rack, look }: { spec: RackSpec; rack: () =
       });
       const macs = observation.links.filter((link) => link.isPhysical).map((link) => link.mac);
       if (!isMeant(entry, { macs, ...(observation.uuid === undefined ? {} : { uuid: observation.uuid }) })) {
-        reasons.push(`${address} is answered by another machine, ${macs.join(' ')}`);
+        reasons.push(`a different machine (${macs.join(' ')}) responds at ${address}`);
         throw noAnswer({ name: entry.name, silent, reasons });
       }
       return observation;
@@ -42,7 +42,7 @@ export function machineFinder({ spec, rack, look }: { spec: RackSpec; rack: () =
       if (bugs[0] !== undefined) throw bugs[0];
       throw noAnswer({ name: entry.name, silent: silent.toSorted(), reasons: reasons.toSorted() }, { cause: thrown });
     });
-    // What was learned by looking may be that two answer, or that the other one holds the keys of the cluster.
+    // The reads may have revealed two responders, or that the other one is authenticated by the cluster PKI.
     const now = resolveMachine(entry, spec, rack());
     if (now.kind === 'held') throw machineHeld({ name: entry.name, reason: now.reason });
     const known = now.kind === 'found' ? now.machine.talos : undefined;

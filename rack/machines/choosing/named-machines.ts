@@ -2,20 +2,20 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { canonicalUuid } from '../../../core/values/smbios-uuid.ts';
 
-/** What a machine says of itself. */
+/** The identifiers that a machine reports. */
 interface Told {
   readonly macs: readonly MacAddress[];
   readonly uuid?: string | undefined;
 }
 
 /**
- * Whether the rack file names a machine, by its MAC address or its UUID: asked for each packet, and as quick in a hall as in a
- * rack. Which entry means it, and whether it is held, `resolveMachine` says.
+ * Builds a constant-time test for whether the rack file lists a machine by MAC address or UUID. It runs for every
+ * packet. Use `resolveMachine` to find the entry and whether the machine is held.
  */
 export function namedMachines({ machines }: Pick<RackSpec, 'machines'>): (machine: Told) => boolean {
   const named = new Set<MacAddress>(machines.flatMap(({ mac }) => mac ?? []));
   const uuids = new Set(machines.flatMap(({ uuid }) => (uuid === undefined ? [] : [canonicalUuid(uuid)])));
-  /** A thousand strangers may tell one UUID, and then it is asked for a thousand times in a row. */
+  /** Caches the last result: a thousand unknown machines may report the same UUID in a row. */
   let last = { uuid: '', isNamed: false };
   const isNamedUuid = (uuid: string) => {
     if (uuid !== last.uuid) last = { uuid, isNamed: uuids.has(canonicalUuid(uuid)) };

@@ -16,7 +16,7 @@ const disk = (name: string, more: Partial<Disk> = {}): Disk => ({
 });
 
 describe('resolveDisk', () => {
-  it('finds the one disk with a serial', () => {
+  it('finds a disk by serial', () => {
     expect(resolveDisk({ serial: 'S-nvme1n1' }, [disk('nvme0n1'), disk('nvme1n1')])).toMatchObject({
       kind: 'one',
       id: 'serial S-nvme1n1',
@@ -24,28 +24,28 @@ describe('resolveDisk', () => {
     });
   });
 
-  it('refuses to choose between two disks that fit', () => {
+  it('does not choose between two matching disks', () => {
     const resolution = resolveDisk({ model: 'SAMSUNG MZQL2960' }, [disk('nvme0n1'), disk('nvme1n1')]);
     expect(resolution).toMatchObject({ kind: 'several', disks: [{ name: 'nvme0n1' }, { name: 'nvme1n1' }] });
   });
 
-  it('says when no disk fits', () => {
+  it('reports when no disk matches', () => {
     expect(resolveDisk({ serial: 'S-nvme9n1' }, [disk('nvme0n1')]).kind).toBe('none');
   });
 
-  it('asks every wish of the selector to hold', () => {
+  it('requires all selector keys to match', () => {
     const disks = [disk('sda', { transport: 'sata', sizeBytes: 480_000_000_000n }), disk('nvme0n1')];
     expect(resolveDisk({ minSizeGB: 500 }, disks)).toMatchObject({ disk: { name: 'nvme0n1' } });
     expect(resolveDisk({ maxSizeGB: 480 }, disks)).toMatchObject({ disk: { name: 'sda' } });
     expect(resolveDisk({ transport: 'sata', minSizeGB: 500 }, disks).kind).toBe('none');
   });
 
-  it('never takes a read-only disk or one that is not physical', () => {
+  it('never picks a read-only or virtual disk', () => {
     const { transport: _, ...loop } = disk('loop0');
     expect(resolveDisk({ minSizeGB: 1 }, [disk('sr0', { readOnly: true }), loop]).kind).toBe('none');
   });
 
-  it('goes by the WWID where serials are equal or absent, and refuses a disk that nothing tells from the others', () => {
+  it('uses the WWID if serials are duplicated or absent, and rejects a disk with no unique id', () => {
     const twins = [disk('sda', { serial: 'S', wwid: 'eui.1' }), disk('sdb', { serial: 'S', wwid: 'eui.2' })];
     expect(resolveDisk({ wwid: 'eui.2' }, twins)).toMatchObject({ kind: 'one', id: 'wwid eui.2' });
     const { serial: _, ...bare } = disk('sdc');
@@ -55,7 +55,7 @@ describe('resolveDisk', () => {
 });
 
 describe('storage disks', () => {
-  it('are never the install disk, though its selector fits them', () => {
+  it('are never the install disk, even if its selector matches them', () => {
     const disks = [disk('nvme0n1'), disk('nvme1n1'), disk('nvme2n1')];
     const except = [{ serial: 'S-nvme1n1' }, { serial: 'S-nvme2n1' }];
     expect(resolveDisk({ transport: 'nvme', except }, disks)).toMatchObject({ kind: 'one', disk: { name: 'nvme0n1' } });

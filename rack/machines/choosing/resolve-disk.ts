@@ -5,22 +5,22 @@ export type DiskResolution =
   | { readonly kind: 'one'; readonly disk: Disk; readonly id: DiskId }
   | { readonly kind: 'none'; readonly disks: readonly Disk[] }
   | { readonly kind: 'several'; readonly disks: readonly Disk[] }
-  /** The one disk that fits has neither serial nor WWID that is its own, so nobody could approve it. */
+  /** The matching disk has no unique serial or WWID, so it cannot be approved. */
   | { readonly kind: 'nameless'; readonly disk: Disk };
 
-/** What an operator approves: `serial S5XENF0T` or `wwid eui.0025…`, unique within its machine. */
+/** The disk id that an operator approves: `serial S5XENF0T` or `wwid eui.0025…`. Unique within its machine. */
 export type DiskId = string & { readonly __brand: 'DiskId' };
 
 const gigabyte = 1_000_000_000;
 
 /**
- * The one disk of a machine that a selector fits; never a guess between several, and never one that is for storage. Sizes
- * are in units of 10^9 bytes.
+ * Resolves a selector to exactly one disk. Never guesses between several and never picks a storage disk. Sizes are in
+ * units of 10^9 bytes.
  */
 export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): DiskResolution {
   const candidates = disks.filter((disk) => !disk.readOnly && disk.transport !== undefined);
   const { except = [] } = selector;
-  // Talos lists a disk before its links: one whose slot is not known may be in any.
+  // Talos lists a disk before its symlinks, so a disk with an unknown slot may be in any slot.
   const isForStorage = (disk: Disk) =>
     except.some((wish) => fits(disk.slot === undefined ? { ...wish, slot: undefined } : wish, disk));
   const fitting = candidates.filter((disk) => fits(selector, disk) && !isForStorage(disk));
@@ -31,11 +31,11 @@ export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): Dis
   return id === undefined ? { kind: 'nameless', disk } : { kind: 'one', disk, id };
 }
 
-/** The disks of a machine that no install writes, as its storage selectors name them now. */
+/** The disks that currently match the storage selectors. An install never writes to them. */
 export const storageDisks = (wishes: readonly DiskWish[], disks: readonly Disk[]): readonly Disk[] =>
   disks.filter((disk) => wishes.some((wish) => fits(wish, disk)));
 
-/** The key of a selector that fits this disk of its machine and no other; `undefined` when nothing tells it from the others. */
+/** The selector key that uniquely identifies this disk within its machine; `undefined` if there is none. */
 export function tellingKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'wwid' | undefined {
   const others = disks.filter((other) => other.name !== disk.name);
   return (['serial', 'wwid'] as const).find(
@@ -43,7 +43,7 @@ export function tellingKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'wwid
   );
 }
 
-/** The id of a disk among those of its machine; `undefined` when nothing tells it from the others. */
+/** The id of a disk within its machine; `undefined` if it has no unique serial or WWID. */
 export function idOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
   const key = tellingKey(disk, disks);
   return key === undefined ? undefined : (`${key} ${String(disk[key])}` as DiskId);
@@ -62,7 +62,7 @@ function fits(selector: DiskWish, disk: Disk): boolean {
   );
 }
 
-/** A disk in one line for people: `/dev/sda SAMSUNG MZQL2 960 GB serial S64FNE0R (gpt, ext4 on sda1)`. */
+/** Formats a disk on one line: `/dev/sda SAMSUNG MZQL2 960 GB serial S64FNE0R (gpt, ext4 on sda1)`. */
 export function renderDisk(disk: Disk): string {
   const words = [
     disk.path,

@@ -21,7 +21,7 @@ const machine = (last: number, uuid?: string): Machine => ({
   macs: [mac(last)],
   ...(uuid === undefined ? {} : { uuid }),
 });
-/** As its Talos says it. */
+/** As reported by Talos. */
 const read = (last: number, uuid: string): Machine => {
   const observation = { ...inMaintenance, address: `10.0.0.${last}`, uuid, links: [] };
   return { ...machine(last, uuid), talos: observation, lastReading: { at: 1, observation } };
@@ -32,7 +32,7 @@ const resolve = (wanted: MachineSpec, rack: Rack, ...more: MachineSpec[]) =>
   resolveMachine(wanted, specOf(wanted, ...more), rack);
 
 describe('resolveMachine', () => {
-  it('finds a machine by its MAC address, and by its UUID alone', () => {
+  it('finds a machine by MAC address, and by UUID alone', () => {
     const rack = rackOf(machine(1, uuidOf(1)), machine(2, uuidOf(2)));
     expect(resolve(entry('a', { mac: mac(2) }), rack)).toMatchObject({
       kind: 'found',
@@ -45,27 +45,30 @@ describe('resolveMachine', () => {
     expect(resolve(entry('a', { mac: mac(3) }), rack)).toEqual({ kind: 'absent' });
   });
 
-  it('does not guess between two machines with one UUID', () => {
+  it('does not guess between two machines with the same UUID', () => {
     const rack = rackOf(read(1, uuidOf(7)), read(2, uuidOf(7)));
     expect(resolve(entry('a', { uuid: uuidOf(7) }), rack)).toMatchObject({ kind: 'held' });
     expect(resolve(entry('a', { uuid: uuidOf(7), mac: mac(2) }), rack)).toMatchObject({ kind: 'found' });
   });
 
-  it('holds a machine that two entries mean', () => {
+  it('holds a machine that matches two entries', () => {
     const rack = rackOf(read(1, uuidOf(1)));
     const byMac = entry('a', { mac: mac(1) });
     const byUuid = entry('b', { uuid: uuidOf(1) });
-    expect(resolve(byMac, rack, byUuid)).toMatchObject({ kind: 'held', reason: 'the rack file means it with a and b' });
+    expect(resolve(byMac, rack, byUuid)).toMatchObject({
+      kind: 'held',
+      reason: 'it matches the rack file entries a and b',
+    });
     expect(resolve(byUuid, rack, byMac).kind).toBe('held');
   });
 
-  it('does not take a machine whose UUID contradicts, but one that tells none yet', () => {
+  it('rejects a machine with a conflicting UUID but accepts one that has not reported any', () => {
     const wanted = entry('a', { uuid: uuidOf(1), mac: mac(1) });
     expect(resolve(wanted, rackOf(machine(1, uuidOf(2)))).kind).toBe('absent');
     expect(resolve(wanted, rackOf(machine(1))).kind).toBe('found');
   });
 
-  it('knows a machine whose firmware writes its UUID in the other byte order', () => {
+  it('recognises a UUID that the firmware reports in the other byte order', () => {
     const [asTalosReadsIt, asFirmwareWritesIt] = [
       '4c4c4544-0051-3010-8051-b4c04f593132',
       '44454c4c-5100-1030-8051-b4c04f593132',
@@ -84,20 +87,20 @@ describe('resolveMachine', () => {
 
 describe('reasonToHold', () => {
   it.each<[string, Machine, MachineSpec[], Machine[], RegExp]>([
-    ['a stranger', machine(5), [entry('a', { mac: mac(1) })], [], /not in the rack file/],
+    ['an unknown machine', machine(5), [entry('a', { mac: mac(1) })], [], /not in the rack file/],
     [
-      'a board that was swapped',
+      'a replaced board',
       machine(1, uuidOf(2)),
       [entry('a', { mac: mac(1), uuid: uuidOf(1) })],
       [],
       /MAC address of a, but its UUID is 2222/,
     ],
     [
-      'a machine that two entries mean',
+      'a machine that matches two entries',
       read(1, uuidOf(1)),
       [entry('a', { mac: mac(1) }), entry('b', { uuid: uuidOf(1) })],
       [],
-      /means it with a and b/,
+      /matches the rack file entries a and b/,
     ],
     [
       'a machine with the UUID of another',
@@ -112,13 +115,13 @@ describe('reasonToHold', () => {
     expect(bootIntent(held, { spec: specOf(...entries), rack, isInstalled: () => false }).kind).toBe('hold');
   });
 
-  it('does not hold the one machine of one entry', () => {
+  it('does not hold a machine that matches its entry one to one', () => {
     const known = machine(1, uuidOf(1));
     expect(reasonToHold(known, specOf(entry('a', { mac: mac(1) })), rackOf(known))).toBeUndefined();
   });
 });
 
-describe('one packet that somebody invents', () => {
+describe('one spoofed packet', () => {
   const boot = (last: number, uuid: string): Fact => ({
     kind: 'boot',
     mac: mac(last),
@@ -144,10 +147,10 @@ describe('one packet that somebody invents', () => {
   const claims = [...invented, ...own.map((other) => boot(9, uuidOf(other)))];
 
   it.each([
-    ['has asked to boot', own.map((last) => boot(last, uuidOf(last)))],
+    ['has requested a boot', own.map((last) => boot(last, uuidOf(last)))],
     ['answers', own.map((last) => talos(last, uuidOf(last)))],
-    ['boots again', [...own.map((last) => talos(last, uuidOf(last))), ...own.map(silent)]],
-  ])('holds no machine that %s, whatever it says', (_, facts) => {
+    ['is rebooting', [...own.map((last) => talos(last, uuidOf(last))), ...own.map(silent)]],
+  ])('never holds a machine that %s', (_, facts) => {
     for (const claim of claims) {
       const rack = [...facts, claim].reduce(observe, emptyRack);
       for (const [last, wanted] of [
@@ -165,7 +168,7 @@ describe('one packet that somebody invents', () => {
     }
   });
 
-  it('lets nobody be written who answers first of two that asked to boot with one UUID, until the other one had his time', () => {
+  it('holds the first responder of two machines with the same UUID until the other has had time to boot', () => {
     const asked = [boot(9, uuidOf(3)), boot(3, uuidOf(3)), talos(3, uuidOf(3))].map((fact, at) => ({
       ...fact,
       at: at * 1000,
@@ -179,7 +182,7 @@ describe('one packet that somebody invents', () => {
     expect(resolveMachine(byUuid, spec, later)).toMatchObject({ kind: 'found', machine: { macs: [mac(3)] } });
   });
 
-  it('keeps a machine waiting for one boot at most, however often it is sent', () => {
+  it('delays a machine by at most one boot time, however often it is sent', () => {
     const again = [boot(9, uuidOf(3)), boot(3, uuidOf(3)), talos(3, uuidOf(3))].map((fact, at) => ({
       ...fact,
       at: at * 1000,
@@ -192,7 +195,7 @@ describe('one packet that somebody invents', () => {
     });
   });
 
-  it('does not free two machines that both answer', () => {
+  it('does not release two machines that both respond', () => {
     const rack = [talos(3, uuidOf(3)), talos(9, uuidOf(3))].reduce(observe, emptyRack);
     expect(resolveMachine(byUuid, spec, rack).kind).toBe('held');
   });
@@ -202,7 +205,7 @@ describe('bootIntent', () => {
   const known = machine(1);
   const around = { spec: specOf(entry('a', { mac: mac(1) })), rack: rackOf(known) };
 
-  it('boots a machine of the rack file until its install is confirmed, then sends it to its disk', () => {
+  it('network-boots a listed machine until its install is confirmed, then sends it to its disk', () => {
     expect(bootIntent(known, { ...around, isInstalled: () => false })).toEqual({ kind: 'boot', machine: 'a' });
     expect(bootIntent(known, { ...around, isInstalled: (name) => name === 'a' })).toEqual({
       kind: 'local-disk',

@@ -10,16 +10,16 @@ import { entriesNear } from './entries-near.ts';
 export type Resolution =
   | { readonly kind: 'absent' }
   | { readonly kind: 'found'; readonly machine: Machine }
-  /** There is a machine for the entry, but not one and for this entry alone: nothing is written on it. */
+  /** A machine matches, but not one to one, so nothing is written to it. */
   | { readonly kind: 'held'; readonly reason: string };
 
-/** What a machine says of itself, whether its firmware or its Talos speaks. */
+/** The identifiers that a machine reports, from firmware or Talos. */
 export type Identity = Pick<Machine, 'macs' | 'uuid' | 'claimed' | 'talos'>;
 
 /**
- * Whether a machine is the one that an entry means. A MAC address must be one of its own; a UUID must not
- * contradict, and is enough by itself when the entry names no MAC address. While it does not answer, every UUID that was told with its
- * cards may be its own: one packet of somebody else contradicts nothing.
+ * Whether a machine matches an entry. It must have the entry's MAC address and no conflicting UUID; if the entry has no
+ * MAC address, the UUID alone decides. While the machine is unreachable, any UUID reported with its MAC addresses
+ * counts as its own, so that one spoofed packet cannot cause a mismatch.
  */
 export function isMeant(entry: MachineSpec, { macs, uuid, claimed = [], talos }: Identity): boolean {
   const told = [uuid, ...(talos === undefined ? claimed : [])].filter((one) => one !== undefined);
@@ -30,8 +30,8 @@ export function isMeant(entry: MachineSpec, { macs, uuid, claimed = [], talos }:
 }
 
 /**
- * The entries that mean a machine: more than one is a mistake in the rack file. Of a machine that does not answer, the one that names its
- * card counts, since the UUID of another machine is easily told.
+ * The entries that match a machine; more than one is an error in the rack file. For an unreachable machine, a MAC
+ * address match takes precedence, because a UUID is easy to spoof.
  */
 export function entriesOf(machine: Identity, { machines }: Pick<RackSpec, 'machines'>): readonly MachineSpec[] {
   const { macs, uuid, claimed = [] } = machine;
@@ -41,18 +41,21 @@ export function entriesOf(machine: Identity, { machines }: Pick<RackSpec, 'machi
   return machine.talos === undefined && byCard.length > 0 ? byCard : all;
 }
 
-/** Whether a machine is nobody else's: one that has the MAC address of an entry and contradicts its UUID is not meant, either. */
+/** Whether an entry reserves a machine: it matches, or it has the entry's MAC address with a conflicting UUID. */
 export const isConcerned = (entry: MachineSpec, machine: Identity): boolean =>
   isMeant(entry, machine) || (entry.mac !== undefined && machine.macs.includes(entry.mac));
 
-/** All machines that an entry means, and no other entry before it: looked for among few, whatever the size of the rack. */
+/**
+ * The machines that match an entry with no other entry taking precedence. Uses indexes, so the rack size does not
+ * matter.
+ */
 function machinesMeant(entry: MachineSpec, spec: RackSpec, rack: Rack): readonly Machine[] {
   const { mac, uuid } = entry;
   const near = mac === undefined ? machinesWithUuid(rack, uuid ?? '') : machinesJoined(rack, [mac]);
   return near.filter((one) => isMeant(entry, one) && entriesOf(one, spec).includes(entry));
 }
 
-/** The one machine of an entry: found only when it means no other machine, and no other entry means it. */
+/** Resolves an entry to its machine. `found` requires a one-to-one match. */
 export function resolveMachine(entry: MachineSpec, spec: RackSpec, rack: Rack): Resolution {
   const meant = machinesMeant(entry, spec, rack);
   const machine = meant.find(({ lastReading }) => lastReading !== undefined) ?? meant[0];
@@ -61,7 +64,7 @@ export function resolveMachine(entry: MachineSpec, spec: RackSpec, rack: Rack): 
   return reason === undefined ? { kind: 'found', machine } : { kind: 'held', reason };
 }
 
-/** Why a machine is not touched, in words; `undefined` when it is the one machine of exactly one entry. */
+/** Why a machine is held; `undefined` if it matches exactly one entry and no other machine does. */
 export function reasonToHold(machine: Machine, spec: RackSpec, rack: Rack): string | undefined {
   const conflict = describeConflict(machine);
   if (conflict !== undefined) return conflict;
@@ -71,7 +74,8 @@ export function reasonToHold(machine: Machine, spec: RackSpec, rack: Rack): stri
     if (near === undefined) return reasonOfClasses(machine, spec);
     return `it has the MAC address of ${near.name}, but its UUID is ${String(machine.uuid)}, not ${String(near.uuid)}`;
   }
-  if (more.length > 0) return `the rack file means it with ${[entry, ...more].map((one) => one.name).join(' and ')}`;
+  if (more.length > 0)
+    return `it matches the rack file entries ${[entry, ...more].map((one) => one.name).join(' and ')}`;
   const others = machinesMeant(entry, spec, rack).filter(
     (one) => one.id !== machine.id && (one.lastReading !== undefined || mayBeBooting(one, machine, rack)),
   );
@@ -80,13 +84,13 @@ export function reasonToHold(machine: Machine, spec: RackSpec, rack: Rack): stri
   return `another machine (${macs}) has the same UUID ${String(machine.uuid)}; give ${entry.name} a mac in the rack file`;
 }
 
-/** From the last boot request to an answer, also of a machine that fetches Talos slowly. */
+/** Time from the last boot request until Talos responds, allowing for a slow download. */
 const bootTime: Millis = minutes(10);
 
 /**
- * Whether somebody who was never read may turn out to be the machine that another one answers as. Anybody can ask to boot with its UUID, so
- * that counts only if he did before the other one was read, and then only for as long as one boot takes, however often he asks: both are
- * given Talos, and it shows.
+ * Whether an uninspected machine may yet turn out to be the real owner of a responding machine's UUID. Any host can
+ * send a boot request with that UUID, so it counts only if it came before the responder was inspected, and only for one
+ * boot time however often it repeats. Both are offered Talos, which settles the question.
  */
 const mayBeBooting = (
   { firstSeen = 0, lastSeen = 0 }: Machine,

@@ -6,23 +6,23 @@ import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
 const machineUnknown = defineFault<{ wanted: string; known: readonly string[] }>('installer/machine-not-known', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ wanted }) => `No machine is known as ${wanted}`,
+  title: ({ wanted }) => `No known machine matches ${wanted}`,
   state: () => 'Nothing was changed.',
   remedy: ({ known }) =>
     known.length === 0
-      ? 'No machine was seen so far: boot it, or look for it with --address or --scan.'
-      : `Known are ${known.join(', ')}. Look for others with --address or --scan.`,
+      ? 'No machine has been discovered yet. Boot it, or look for it with --address or --scan.'
+      : `Known machines: ${known.join(', ')}. Look for others with --address or --scan.`,
 });
 
 const machineAmbiguous = defineFault<{ wanted: string; fitting: readonly string[] }>('installer/machine-ambiguous', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ wanted, fitting }) => `${wanted} is not one machine: ${fitting.join(', ')}`,
+  title: ({ wanted, fitting }) => `${wanted} matches several machines: ${fitting.join(', ')}`,
   state: () => 'Nothing was changed.',
-  remedy: () => 'Name it by a MAC address that is its own.',
+  remedy: () => 'Identify the machine by a unique MAC address.',
 });
 
-/** The one machine with this name, MAC address, UUID or address. Faults: none or several are known by it. */
+/** Finds the machine with this name, MAC address, UUID or IP address. Throws a fault unless exactly one matches. */
 export function selectMachine(machines: readonly MachineReport[], wanted: string): MachineReport {
   const mac = parseMac(wanted);
   const text = wanted.toLowerCase();

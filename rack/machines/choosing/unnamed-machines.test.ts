@@ -12,13 +12,13 @@ const says = (characters: number) => ({
 });
 
 describe('UnnamedMachines', () => {
-  it('forgets whoever was silent for longest when there are more than in a hall', () => {
+  it('evicts the least recently seen machine when there are too many', () => {
     const unnamed = new UnnamedMachines();
     for (let number = 0; number < 1024; number += 1) expect(unnamed.meet(mac(number), undefined)).toEqual([]);
     expect([unnamed.meet(mac(0), undefined), unnamed.meet(mac(2000), undefined)]).toEqual([[], [mac(1)]]);
   });
 
-  it('forgets those who say more than a hall, however few they are', () => {
+  it('evicts machines whose observations exceed the size limit, however few they are', () => {
     const unnamed = new UnnamedMachines();
     const long = says(2 * 1024 * 1024);
     for (let number = 0; number < 31; number += 1) expect(unnamed.meet(mac(number), { ...long })).toEqual([]);

@@ -1,22 +1,24 @@
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 
-/** Machines of which we only heard, machines that were read, and what the latter said together: a hall says a tenth of it. */
+/**
+ * Limits on machines only seen, machines inspected, and the total size of observations. A large data hall needs a tenth
+ * of that size.
+ */
 const most = { heard: 1024, read: 4096, characters: 64 * 1024 * 1024 };
 
-/** What each reading takes, roughly: a machine is met far more often than it is read. */
+/** Caches the approximate size of each observation, because a machine is seen far more often than it is inspected. */
 const sizes = new WeakMap<TalosObservation, number>();
 
 /**
- * Machines that nobody named. Anybody can invent them, and what they say, so they take no more room than those of a hall:
- * whoever was silent for longest goes first.
+ * An LRU of machines that the rack file does not list. They and their data can be spoofed, so memory use is bounded.
  */
 export class UnnamedMachines {
   readonly #heard = new Set<MacAddress>();
   readonly #read = new Map<MacAddress, number>();
   #characters = 0;
 
-  /** That a machine was met, with its last reading; gives those that are to be forgotten now. */
+  /** Records a sighting with the machine's latest observation. Returns the machines to evict. */
   meet(mac: MacAddress, reading: TalosObservation | undefined): readonly MacAddress[] {
     this.leave(mac);
     if (reading === undefined) {

@@ -1,10 +1,12 @@
 import type { Machine } from '../../../core/machines/machine.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 
-/** Firmware and Talos may be given different addresses, and so is somebody who only says that he is the machine. */
+/** How long earlier addresses stay relevant. Firmware, Talos and an impostor may each get a different one. */
 const otherAddressesFor: Millis = minutes(5);
 
-/** Where a machine answers, or might: its last address, and those that it was seen to use shortly before. `now`: as in `Machine`. */
+/**
+ * The addresses at which a machine may respond: its latest and its other recent ones. `now` is in epoch milliseconds.
+ */
 export const addressesOf = ({ address, addresses = [] }: Machine, now: number): readonly string[] => [
   ...(address === undefined ? [] : [address]),
   ...addresses.filter(({ at }) => now - at < otherAddressesFor).map((one) => one.address),

@@ -1,2 +1,2 @@
-/** The inventory of a state directory. */
+/** Path of the inventory in a state directory. */
 export const inventoryIn = (stateDirectory: string): string => `${stateDirectory}/inventory.jsonl`;

@@ -3,12 +3,11 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { KnownMachine } from '../../../core/machines/rack.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 
-/** Which machine a line is about: a later line of the same one counts instead. */
+/** Identifies the machine of an inventory line. A later line with the same key replaces an earlier one. */
 export const keyOf = ({ macs, uuid = '' }: Pick<KnownMachine, 'macs' | 'uuid'>) => `${macs[0] ?? ''} ${uuid}`;
 
 /**
- * Everywhere that somebody may answer in the name of a machine without keys. A run that forgot one of two rivals would take the other for
- * the machine.
+ * Retains all addresses of an unconfigured machine. A run that lost one of two rival responders would trust the other.
  */
 const keptAddresses = ({ addresses, lastReading }: KnownMachine): KnownMachine['addresses'] =>
   lastReading?.observation.mode === 'configured' ? undefined : addresses;
@@ -24,10 +23,10 @@ export function renderKnown(machine: KnownMachine): string {
 
 const mac = z.string().transform((text, context) => {
   const parsed = parseMac(text);
-  if (parsed === undefined) context.addIssue('is no MAC address');
+  if (parsed === undefined) context.addIssue('is not a MAC address');
   return parsed ?? z.NEVER;
 });
-/** Only what the rack and its readers rely on; the rest is taken as it was written. */
+/** Validates only the fields that readers rely on; the rest pass through. */
 const observation = z.looseObject({
   address: z.string(),
   mode: z.enum(['maintenance', 'configured']),
@@ -57,7 +56,7 @@ const knownMachine = z.object({
   lastSeen: z.number(),
 });
 
-/** The machines of a file of such lines; a line that is spoilt is not there. */
+/** Parses an inventory file, skipping corrupt lines. */
 export function readKnown(text: string): readonly KnownMachine[] {
   const machines = new Map<string, KnownMachine>();
   for (const line of text.split('\n')) {
@@ -69,7 +68,7 @@ export function readKnown(text: string): readonly KnownMachine[] {
   return [...machines.values()];
 }
 
-/** Says that what earlier lines call so was a part of another machine. */
+/** A tombstone for a key whose machine was evicted or merged into another. */
 export const renderGone = (key: string): string => JSON.stringify({ gone: key });
 
 const goneMachine = z.object({ gone: z.string() });

@@ -42,7 +42,7 @@ const reading: Fact = { kind: 'talos', at: 2000, observation };
 const machines = (rack: Rack): Machine[] => [...rack.machines.values()];
 
 describe('openInventory', () => {
-  it('gives a later run all that was known of a machine, except that it is there now', async () => {
+  it('restores everything about a machine in a later run, except its reachability', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     expect(inventory.facts).toEqual([]);
@@ -53,7 +53,7 @@ describe('openInventory', () => {
     expect(machines(seeAll(...(await openInventory(path, files)).facts))).toEqual([known]);
   });
 
-  it('is readable by its owner alone', async () => {
+  it('is readable only by its owner', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     inventory.note(machineWithMac(seeAll(boot), mac(1))!);
@@ -61,7 +61,7 @@ describe('openInventory', () => {
     expect(files.contents.get(path)?.mode).toBe(0o600);
   });
 
-  it('has one line for a machine that turned out to be two sightings', async () => {
+  it('merges two sightings of one machine into one line', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     const other: Fact = { kind: 'boot', mac: mac(2), at: 1500, boot: { firmware: 'uefi-pxe' } };
@@ -71,7 +71,7 @@ describe('openInventory', () => {
     expect((await openInventory(path, files)).facts).toHaveLength(1);
   });
 
-  it('keeps two machines that claim one card', async () => {
+  it('keeps two machines that report the same MAC address', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     const moved: Fact = {
@@ -91,7 +91,7 @@ describe('openInventory', () => {
     ).toEqual(machines(rack).map(({ conflicts }) => conflicts));
   });
 
-  it('writes news at once, and the last times when the run ends', async () => {
+  it('writes significant changes immediately, and timestamps when the run ends', async () => {
     const files = new MemoryFiles();
     let writes = 0;
     const write = files.writeAtomically.bind(files);
@@ -110,7 +110,7 @@ describe('openInventory', () => {
     expect(machines(seeAll(...(await openInventory(path, files)).facts))[0]?.lastSeen).toBe(9000);
   });
 
-  it('forgets whom it is told to, also for later runs', async () => {
+  it('forgets a machine for later runs too', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     const machine = machineWithMac(seeAll(reading), mac(1))!;
@@ -120,7 +120,7 @@ describe('openInventory', () => {
     expect((await openInventory(path, files)).facts).toEqual([]);
   });
 
-  it('appends what it hears, and writes the file anew when most of it is old', async () => {
+  it('appends updates and rewrites the file when it is mostly stale', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     inventory.note(machineWithMac(seeAll(boot), mac(1))!);
@@ -144,7 +144,7 @@ describe('openInventory', () => {
     expect((await openInventory(path, files)).facts).toEqual([fact]);
   });
 
-  it('knows also from appended lines that two sightings were one machine', async () => {
+  it('records a merge of two sightings in appended lines', async () => {
     const files = new MemoryFiles();
     const inventory = await openInventory(path, files);
     const other: Fact = { kind: 'boot', mac: mac(2), at: 1500, boot: { firmware: 'uefi-pxe' } };
@@ -159,7 +159,7 @@ describe('openInventory', () => {
     expect((await openInventory(path, files)).facts).toHaveLength(1);
   });
 
-  it('writes again what could not be written, and says when it still cannot', async () => {
+  it('retries a failed write and rejects if it fails again', async () => {
     const files = new MemoryFiles();
     const write = files.writeAtomically.bind(files);
     files.writeAtomically = () => Promise.reject(new Error('no space left on device'));
@@ -171,7 +171,7 @@ describe('openInventory', () => {
     expect((await openInventory(path, files)).facts).toHaveLength(1);
   });
 
-  it('takes a spoilt line for one that is not there', async () => {
+  it('skips a corrupt line', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string(), fc.json(), async (text, json) => {
         const files = new MemoryFiles();

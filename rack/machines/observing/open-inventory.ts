@@ -5,23 +5,22 @@ import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { keyOf, readKnown, renderGone, renderKnown } from './known-lines.ts';
 
 /**
- * What is known of each machine, kept between runs: its cards, the address that it took last, and its last reading. A
- * machine that waits in maintenance mode asks DHCP again only when half of its lease is over, so a later run would not
- * hear of it. Only hints: what answers at an address is believed by its identity. No secrets: all of it was told to
- * everybody who asked.
+ * Machine facts persisted between runs: MAC addresses, last address and last observation. A machine in maintenance mode
+ * renews its DHCP lease only at half-time, so a later run would otherwise not see it. These are hints only: a responder
+ * is always verified by its identity. They contain no secrets, because all of it is available without authentication.
  */
 export interface Inventory {
-  /** What earlier runs knew, as facts. */
+  /** The facts recorded by earlier runs. */
   readonly facts: readonly Fact[];
   note(machine: Machine): void;
   forget(machine: Machine): void;
-  /** Resolves when everything noted is on the disk; rejects when it could not be written. */
+  /** Resolves once all updates are on disk; rejects if the write fails. */
   flush(): Promise<void>;
 }
 
 /**
- * Reads the inventory; what is missing or spoilt is not known, since all in it can be seen again. News are appended, and a
- * later line of a machine counts instead of an earlier one; the file is written anew when most of it is old.
+ * Opens the inventory. Missing or corrupt data is ignored, since it can all be rediscovered. Updates are appended, and
+ * a machine's later line replaces earlier ones. The file is rewritten when it is mostly stale.
  */
 export async function openInventory(
   path: string,
@@ -41,11 +40,11 @@ export async function openInventory(
   };
   for (const machine of known) put(keyOf(machine), machine);
 
-  /** Of whom the file says something else. */
+  /** Keys whose line in the file is out of date. */
   const fresh = new Set<string>();
-  /** Lines that were appended. */
+  /** Lines appended since the last rewrite. */
   let appended = 0;
-  /** Nobody knows what the file is like, or it is to be without old lines. */
+  /** The next write rewrites the whole file, because its state is unknown or stale lines are to be dropped. */
   let isWhole = true;
   let isWanted = false;
   let writing: Promise<void> | undefined;
@@ -67,7 +66,7 @@ export async function openInventory(
       }
     }
   };
-  /** One write at a time; what is noted meanwhile goes into the next. */
+  /** Runs one write at a time. Updates that arrive meanwhile go into the next. */
   const start = () => {
     isWanted = true;
     writing ??= write()
@@ -117,10 +116,10 @@ export async function openInventory(
   };
 }
 
-/** So many old lines are too few to care about. */
+/** The number of stale lines that is always tolerated. */
 const mostOld = 20;
 
-/** What is worth a write at once; times and the like can wait for the next. */
+/** The fields whose change triggers an immediate write. Timestamps and the like wait for the next one. */
 function newsOf({ macs, uuid, address, boot, lastReading }: KnownMachine): string {
   const { mode, stage, bootMark, disks = [] } = lastReading?.observation ?? {};
   const found = disks.map(({ name, signatures }) => [name, ...signatures]);

@@ -4,7 +4,7 @@ import type { Files } from '../../../core/ports.ts';
 import { inventoryIn } from './inventory-path.ts';
 import { openInventory } from './open-inventory.ts';
 
-/** The machines that earlier commands saw, as these state directories remember them; none when they are new. */
+/** Reads the machines that earlier commands recorded in these state directories. */
 export async function readSeenMachines(
   stateDirectories: readonly string[],
   files: Pick<Files, 'readText' | 'writeAtomically' | 'appendDurably'>,

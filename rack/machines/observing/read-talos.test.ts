@@ -7,7 +7,7 @@ const address = '10.0.0.1';
 const never = new AbortController().signal;
 const gone = () => Promise.reject(talosUnreachable({ at: address, call: 'List', reason: 'gone' }));
 
-/** What each connection in turn answers for as long as it is used: its number is the boot mark. */
+/** Each connection in turn gives the same response while it is used, with its number as the boot mark. */
 function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[]) {
   const told: string[] = [];
   let opened = 0;
@@ -30,7 +30,7 @@ function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[]) {
 }
 
 describe('readTalos', () => {
-  it('keeps its connection, and tells each reading the one before', async () => {
+  it('reuses its connection and passes the previous observation to each read', async () => {
     const { read, told } = machine(['well']);
     expect((await read(address, never)).version).toBe('none');
     expect((await read(address, never)).version).toBe('0');
@@ -38,14 +38,14 @@ describe('readTalos', () => {
     expect(told).toEqual(['opened 0', 'closed 0']);
   });
 
-  it('looks anew at once when its connection fails, since the machine may be in another mode', async () => {
+  it('reconnects immediately when the connection fails, since the machine may have changed mode', async () => {
     const { read, told } = machine(['once', 'well']);
     await read(address, never);
     expect((await read(address, never)).bootMark).toBe('1');
     expect(told).toEqual(['opened 0', 'closed 0', 'opened 1']);
   });
 
-  it('tells why a machine does not answer, and keeps nothing of it', async () => {
+  it('reports why a machine is unreachable and keeps no connection to it', async () => {
     const { read, told } = machine(['never', 'refused', 'well']);
     await expect(read(address, never)).rejects.toMatchObject({ code: 'talos/unreachable' });
     await expect(read(address, never)).rejects.toMatchObject({ code: 'talos/unreachable' });
@@ -53,7 +53,7 @@ describe('readTalos', () => {
     expect(told).toEqual(['opened 0', 'closed 0', 'opened 2']);
   });
 
-  it('does not begin anew when it was told to stop', async () => {
+  it('does not reconnect after an abort', async () => {
     const { read, told } = machine(['once', 'well']);
     await read(address, never);
     await expect(read(address, AbortSignal.abort())).rejects.toMatchObject({ code: 'talos/unreachable' });

@@ -3,20 +3,20 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { openReading, probeTalosMode, type TalosKeys, type TalosReading } from '../../../talos/index.ts';
 
-/** Reads the machine at an address now. */
+/** Inspects the machine at an address. */
 export interface ReadTalos {
   (address: string, signal: AbortSignal): Promise<TalosObservation>;
-  /** Closes all connections; the next reading opens its own. */
+  /** Closes all connections. The next read opens a new one. */
   close(): void;
 }
 
-/** Each connection takes memory. Beyond so many, none is kept to members that run: those are seldom read. */
+/** Connections use memory. Above this number, none is kept to running cluster members, which are rarely read. */
 const mostKept = 128;
 
 /**
- * Reads the machine at an address: anybody's in maintenance mode, and ours once it has its config. What cannot change
- * within a boot is read once in it. The connection is kept for the next reading, because three TLS handshakes for each
- * cost more than all that is read; when it fails, the machine may have changed its mode, and is looked at anew at once.
+ * Inspects machines that are in maintenance mode or configured for this cluster. Facts that are constant within a boot
+ * are read once per boot. Connections are reused, because three TLS handshakes cost more than the read itself. If one
+ * fails, the machine may have changed mode, so it reconnects immediately.
  */
 export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, open = openReading): ReadTalos {
   const last = new Map<string, TalosObservation>();
@@ -64,6 +64,6 @@ export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, o
   });
 }
 
-/** Whether the Talos API answers at an address, whoever it is; rejects soon when not. */
+/** Probes whether any Talos API responds at an address. Rejects after a short timeout. */
 export const knockAtTalos = (address: string, signal: AbortSignal): Promise<unknown> =>
   probeTalosMode({ address }, { signal, deadline: seconds(2) });

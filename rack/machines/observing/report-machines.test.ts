@@ -34,13 +34,13 @@ const report = (facts: readonly Fact[], withSpec?: RackSpec) => {
 };
 
 describe('reportMachines', () => {
-  it('gives machines the order and the names of the rack file, and strangers the end', () => {
+  it('names and orders machines as in the rack file, with unknown machines last', () => {
     const reports = report([reading(3), reading(1), reading(2)], spec);
     expect(reports.map(({ name }) => name)).toEqual(['b', 'a', undefined]);
     expect(reports[2]?.held).toBe('it is not in the rack file');
   });
 
-  it('tells when a machine was seen last, and from when its reading is', () => {
+  it('reports when a machine was last seen and last inspected', () => {
     expect(report([reading(1)])[0]).toMatchObject({
       ageSeconds: 60,
       firstSeen: '1970-01-01T00:00:01.000Z',
@@ -55,11 +55,11 @@ describe('reportMachines', () => {
     ['maintenance', [reading(1)]],
     ['configured', [reading(1, { mode: 'configured' })]],
     ['silent', [reading(1), { kind: 'silent', id: mac(1) as never, address: '10.0.0.1' }]],
-  ])('calls a machine %s by the last that is known of it', (state, facts) => {
+  ])('derives the state %s from the latest facts', (state, facts) => {
     expect(report(facts)[0]?.state).toBe(state);
   });
 
-  it('holds and shows both machines of a card that was moved, also without a rack file', () => {
+  it('holds and lists both machines of a moved NIC, even without a rack file', () => {
     const moved = reading(2, {
       links: [1, 2].map((last) => ({ name: 'e', mac: mac(last), isUp: true, isPhysical: true })),
     });
@@ -71,7 +71,7 @@ describe('reportMachines', () => {
     expect(reports.map(({ name }) => name)).toEqual([undefined, undefined]);
   });
 
-  it('leaves out what is unknown: a disk that nobody has read is not blank', () => {
+  it('omits unknown facts, so that an unprobed disk is not reported as blank', () => {
     const disk = { name: 'sda', path: '/dev/sda', sizeBytes: 2n ** 62n, rotational: false, readOnly: false };
     const disks = [
       { ...disk, signatures: [], isUnprobed: true },
@@ -89,13 +89,13 @@ describe('reportMachines', () => {
 describe('selectMachine', () => {
   const reports = report([reading(1), reading(2), reading(3, { uuid: uuid(2) })], spec);
 
-  it('finds a machine by whatever names it', () => {
+  it('finds a machine by any of its identifiers', () => {
     for (const wanted of ['a', uuid(1).toUpperCase(), '525400000001', '10.0.0.1']) {
       expect(selectMachine(reports, wanted).macs).toEqual([mac(1)]);
     }
   });
 
-  it('does not guess between two with one UUID', () => {
+  it('does not guess between two machines with the same UUID', () => {
     expect(() => selectMachine(reports, uuid(2))).toThrow(
       expect.objectContaining({ code: 'installer/machine-ambiguous' }),
     );

@@ -7,15 +7,15 @@ import { entriesOf, reasonToHold } from '../choosing/resolve-machines.ts';
 import { describeConflict } from '../describe-conflict.ts';
 
 export interface ReportOptions {
-  /** Names the machines, and says which of them are held. */
+  /** Used to name the machines and to determine which are held. */
   readonly spec?: RackSpec | undefined;
-  /** Milliseconds since 1970. */
+  /** Epoch milliseconds. */
   readonly now: number;
-  /** A moment in milliseconds since 1970 as ISO 8601. */
+  /** Formats epoch milliseconds as ISO 8601. */
   readonly renderTime: (at: number) => string;
 }
 
-/** Every machine of a rack as data, those of the rack file first and in its order. */
+/** Builds a report for every machine. Those in the rack file come first, in its order. */
 export function reportMachines(rack: Rack, options: ReportOptions): MachineReport[] {
   const { spec } = options;
   const order = new Map(spec?.machines.map(({ name }, index) => [name, index]));
@@ -111,7 +111,7 @@ function reportReading(observation: TalosObservation, readAt: string): ReadingPa
       sizeBytes: sizeBytes.toString(),
       ...(isUnprobed ? {} : { signatures: [...signatures], contents: [...(contents ?? [])] }),
     })),
-    // On a machine that runs its install these are no leftovers.
+    // On a configured machine these partitions belong to the current install.
     ...(leftovers === undefined || observation.mode === 'configured' ? {} : { leftovers: [...leftovers] }),
     unknown: [...unknown],
   };

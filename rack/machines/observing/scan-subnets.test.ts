@@ -6,7 +6,7 @@ const scanOf = (range: string, ...confirmed: string[]) => addressesToScan({ rang
 const never = new AbortController().signal;
 
 describe('addressesToScan', () => {
-  it('is every host of the named subnet and nothing else, whichever address of it is named', () => {
+  it('returns exactly the host addresses of the subnet, given any address in it', () => {
     expect(scanOf('10.0.0.5/30')).toEqual(['10.0.0.5', '10.0.0.6']);
     expect(scanOf('192.168.1.7/32')).toEqual(['192.168.1.7']);
     expect(scanOf('172.16.255.0/24')).toHaveLength(254);
@@ -23,12 +23,12 @@ describe('addressesToScan', () => {
     ['9.255.255.0/24', /public/],
     ['192.168.0.0/15', /public|too many/],
     ['10.0.0.0/19', /8192 addresses/],
-  ])('wants %s to be named twice', (range, message) => {
+  ])('requires confirmation for %s', (range, message) => {
     expect(() => scanOf(range)).toThrow(message);
     expect(() => scanOf(range, '10.9.9.0/24')).toThrow(message);
   });
 
-  it('goes through what was named twice, and never through more than a /16', () => {
+  it('scans a confirmed range, but never more than a /16', () => {
     expect(scanOf('8.8.8.0/30', '8.8.8.0/30')).toEqual(['8.8.8.1', '8.8.8.2']);
     expect(scanOf('10.0.0.0/16', '10.0.0.0/16')).toHaveLength(65_534);
     expect(() => scanOf('10.0.0.0/15', '10.0.0.0/15')).toThrow(
@@ -38,7 +38,7 @@ describe('addressesToScan', () => {
 });
 
 describe('addressesNearby', () => {
-  it('is a private subnet of the size of a rack, and none that an operator has to ask for', () => {
+  it('covers a rack-sized private subnet, but none that needs an explicit scan', () => {
     expect(addressesNearby('10.0.0.0/24')).toHaveLength(254);
     expect(addressesNearby('192.168.4.0/22')).toHaveLength(1022);
     expect(['10.0.0.0/21', '8.8.8.0/24', 'rack'].map(addressesNearby)).toEqual([[], [], []]);
@@ -48,7 +48,7 @@ describe('addressesNearby', () => {
 describe('subnetScan', () => {
   const addresses = scanOf('10.0.0.0/23');
 
-  it('knocks once at each address, and looks only where somebody answers', async () => {
+  it('probes each address once and inspects only those that respond', async () => {
     const knocks: string[] = [];
     const looks: string[] = [];
     const scan = subnetScan(addresses, {
@@ -66,7 +66,7 @@ describe('subnetScan', () => {
     expect(looks).toEqual(['10.0.0.7', '10.0.1.7']);
   });
 
-  it('has no more than 64 knocks unanswered, and no two at once', async () => {
+  it('has at most 64 probes in flight and never starts two at once', async () => {
     const clock = new VirtualClock();
     const at: number[] = [];
     let open = 0;
@@ -86,7 +86,7 @@ describe('subnetScan', () => {
     expect(new Set(at).size).toBe(addresses.length);
   });
 
-  it('stops when it is told to', async () => {
+  it('stops on abort', async () => {
     const leaving = new AbortController();
     const knocks: string[] = [];
     const scan = subnetScan(addresses, {

@@ -4,32 +4,32 @@ import { type Millis, millis } from '../../../core/values/millis.ts';
 import { isPrivateSubnet } from '../../../core/values/special-ipv4.ts';
 import { scanInvalid, scanTooLarge, scanUnconfirmed } from './scan-faults.ts';
 
-/** Asks at each address whether somebody answers, and lets `look` read those; resolves when it is through. */
+/** Probes each address and calls `look` for those that respond. Resolves when the scan is complete. */
 export type SubnetScan = (look: (address: string) => Promise<unknown>, signal: AbortSignal) => Promise<void>;
 
 export interface ScanOptions {
   readonly ranges: readonly string[];
-  /** Ranges that the operator has named a second time. */
+  /** Ranges confirmed with `--confirm-scan`. */
   readonly confirmed: readonly string[];
 }
 
 export interface ScanPorts {
   readonly clock: Pick<Clock, 'sleep'>;
-  /** Rejects when nobody answers at the address, soon. */
+  /** Rejects after a short timeout if the address does not respond. */
   readonly knock: (address: string, signal: AbortSignal) => Promise<unknown>;
 }
 
-/** Beyond this the operator is asked twice; a /20. */
+/** A /20. Larger ranges need confirmation. */
 const largest = 4096;
-/** A /16: what one scan goes through at most. */
+/** A /16, the largest range that can be scanned. */
 const most = 65_536;
-/** One connection every so often, and so many waiting for an answer: a switch's or firewall's limits stay far away. */
+/** The delay between probes and the number in flight, both well below the limits of switches and firewalls. */
 const pause: Millis = millis(5);
 const inFlight = 64;
 
 /**
- * The addresses of the hosts of these ranges, and of no others. Faults: `installer/scan-invalid`,
- * `installer/scan-too-large`; `installer/scan-unconfirmed` for what is public or large and was not named twice.
+ * Lists the host addresses in these ranges. Faults: `installer/scan-invalid`, `installer/scan-too-large`, and
+ * `installer/scan-unconfirmed` for a public or large range that was not confirmed.
  */
 export function addressesToScan({ ranges, confirmed }: ScanOptions): readonly string[] {
   const addresses = new Set<string>();
@@ -48,12 +48,12 @@ export function addressesToScan({ ranges, confirmed }: ScanOptions): readonly st
   return [...addresses];
 }
 
-/** A /22: more than a rack and its neighbours have. */
+/** A /22, enough for a rack and its neighbours. */
 const mostNearby = 1024;
 
 /**
- * The hosts of the rack's own subnet, where machines may wait in maintenance mode that did not boot from us. None when it is
- * public, or so large that an operator has to ask for it (`--scan`).
+ * The host addresses of the rack's subnet, where machines booted by other means may be in maintenance mode. Empty if
+ * the subnet is public or large enough to need an explicit `--scan`.
  */
 export function addressesNearby(subnet: string): readonly string[] {
   const range = parseIpv4Subnet(subnet);
@@ -61,7 +61,7 @@ export function addressesNearby(subnet: string): readonly string[] {
   return isSmall && isPrivateSubnet(range) ? addressesToScan({ ranges: [subnet], confirmed: [] }) : [];
 }
 
-/** A scan of these addresses at a bounded rate, with a bounded number of answers waited for. Silence is no failure. */
+/** Scans these addresses with bounded rate and concurrency. An unreachable address is not an error. */
 export function subnetScan(addresses: readonly string[], { clock, knock }: ScanPorts): SubnetScan {
   return async (look, signal) => {
     const waiting = [...addresses].reverse();
@@ -74,7 +74,7 @@ export function subnetScan(addresses: readonly string[], { clock, knock }: ScanP
           () => true,
           () => false,
         );
-        // What it says, or why it says nothing, is told by whoever looks.
+        // `look` reports its own results and errors.
         if (answers) await look(address).catch(() => undefined);
       }
     };

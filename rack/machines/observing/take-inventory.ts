@@ -7,7 +7,7 @@ import type { SubnetScan } from './scan-subnets.ts';
 
 export interface TakeOptions {
   readonly inventory: Inventory;
-  /** Where to look besides the addresses that the machines of the inventory took last. */
+  /** Addresses to inspect in addition to the last known addresses in the inventory. */
   readonly addresses: readonly string[];
   readonly scan?: SubnetScan | undefined;
   readonly signal: AbortSignal;
@@ -15,11 +15,11 @@ export interface TakeOptions {
 
 export interface TakePorts {
   readonly clock: Pick<Clock, 'now'>;
-  /** Left out: nobody is looked at, and what is known already is all. */
+  /** If omitted, no machine is contacted and only the inventory is used. */
   readonly read?: ((address: string, signal: AbortSignal) => Promise<TalosObservation>) | undefined;
 }
 
-/** Somebody answers at an address, or was named there, who does not tell which machine it is. */
+/** An address that responded or was passed explicitly, but whose machine could not be identified. */
 export interface Unidentified {
   readonly address: string;
   readonly reason: string;
@@ -27,7 +27,10 @@ export interface Unidentified {
 
 const inFlight = 64;
 
-/** Looks once at every machine that is known or named, and notes what it sees. Only reads; silence is no failure. */
+/**
+ * Inspects each known or given address once and updates the inventory. Changes no machine; an unreachable one is not an
+ * error.
+ */
 export async function takeInventory(
   { inventory, addresses, scan, signal }: TakeOptions,
   { clock, read }: TakePorts,

@@ -39,7 +39,7 @@ function watching(more: Partial<RackWatchOptions> = {}) {
 }
 
 describe('watchRack', () => {
-  it('tells a machine once for each thing that is new of it', () => {
+  it('emits one event per change of a machine', () => {
     const { watch, events } = watching();
     for (let time = 0; time < 3; time += 1) watch.observe({ kind: 'talos', observation: observation(1) });
     watch.observe({ kind: 'talos', observation: { ...observation(1), stage: 'installing' } });
@@ -49,7 +49,7 @@ describe('watchRack', () => {
     ]);
   });
 
-  it('holds both machines of a network card that was moved, and frees them when it is clear whose it is', () => {
+  it('holds both machines of a moved NIC and releases them once its owner is clear', () => {
     const { watch, events } = watching();
     watch.observe({ kind: 'talos', observation: observation(1, [1, 3]) });
     watch.observe({ kind: 'talos', observation: observation(2, [2, 3]) });
@@ -65,7 +65,7 @@ describe('watchRack', () => {
     for (const entry of spec.machines) expect(resolveMachine(entry, spec, watch.rack()).kind).toBe('found');
   });
 
-  it('says once that somebody asks in the name of a machine, goes on reading it, and keeps few of the UUIDs that are told', () => {
+  it('reports a spoofed boot request once, keeps polling the machine, and bounds the stored UUIDs', () => {
     const { watch, events } = watching();
     watch.observe({ kind: 'talos', observation: observation(1) });
     for (let number = 0; number < 500; number += 1) {
@@ -77,7 +77,7 @@ describe('watchRack', () => {
     expect(machineWithMac(watch.rack(), mac(1))?.claimed).toHaveLength(8);
   });
 
-  it('goes on believing what it sees when the clock of this computer is set back', () => {
+  it('accepts new observations after the host clock is set back', () => {
     const { watch, clock } = watching();
     watch.observe({ kind: 'talos', observation: observation(1) });
     clock.now = () => new Date(0);
@@ -85,7 +85,7 @@ describe('watchRack', () => {
     expect(machineWithMac(watch.rack(), mac(1))?.talos?.stage).toBe('installing');
   });
 
-  it('does not take what an earlier run knew for what is there now', () => {
+  it('does not treat facts from an earlier run as current state', () => {
     const { watch, events, remembered } = watching();
     const machine = {
       macs: [mac(1)],
@@ -102,7 +102,7 @@ describe('watchRack', () => {
     expect(machineWithMac(watch.rack(), mac(1))).not.toHaveProperty('boot');
   });
 
-  it('looks at the addresses that the operator named, and where a scan finds somebody', async () => {
+  it('inspects addresses given by the operator or found by a scan', async () => {
     const leaving = new AbortController();
     const looked = new Set<string>();
     const clock = new VirtualClock();
@@ -124,7 +124,7 @@ describe('watchRack', () => {
     expect([...looked].sort()).toEqual(['10.0.1.1', '10.0.1.2', '10.0.8.8', '10.0.9.2']);
   });
 
-  it('keeps machines that anybody invents in the room of a hall, and forgets none that is named or was read', () => {
+  it('bounds the number of spoofed machines without evicting listed or inspected ones', () => {
     const { watch, remembered } = watching();
     watch.observe({ kind: 'boot', mac: mac(1), boot: { firmware: 'uefi-http' } });
     watch.observe({ kind: 'talos', observation: observation(3) });
@@ -137,7 +137,7 @@ describe('watchRack', () => {
     expect(remembered).toHaveLength(2);
   });
 
-  it('keeps few of those who repeat the UUID of a machine of the rack file, whoever was read among them', () => {
+  it('bounds the number of machines that replay the UUID of a listed machine, even inspected ones', () => {
     const byUuid = { ...spec, machines: [{ name: 'm1', uuid: uuid(1), address: '10.0.1.1' }] } as unknown as RackSpec;
     const { watch, events, remembered } = watching({ spec: byUuid });
     watch.observe({ kind: 'talos', observation: observation(1) });
@@ -150,7 +150,7 @@ describe('watchRack', () => {
     expect(events[1]).toMatchObject({ type: 'machine.held' });
   });
 
-  it('reads nobody who is held because the rack file does not name him, unless strangers are looked for', async () => {
+  it('does not inspect unlisted machines unless discovery is enabled', async () => {
     const readOf = async (isOpenToAll: boolean) => {
       const leaving = new AbortController();
       const looked = new Set<string>();
@@ -169,7 +169,7 @@ describe('watchRack', () => {
     expect([await readOf(false), await readOf(true)]).toEqual([false, true]);
   });
 
-  it('looks through the subnet of the rack for as long as a machine is missing, and not at one that is whole', async () => {
+  it('scans the rack subnet only while a machine is missing', async () => {
     const sweepsOf = async (read: RackWatchOptions['read'] | undefined) => {
       const leaving = new AbortController();
       const clock = new VirtualClock();
@@ -185,7 +185,7 @@ describe('watchRack', () => {
     expect(await sweepsOf(async (address) => ({ ...observation(addressOf(address)), address }))).toBe(0);
   });
 
-  it('looks at every address of a large rack in turn, a few at a time, and at a new one first', async () => {
+  it('polls the addresses of a large rack in batches, new ones first', async () => {
     const leaving = new AbortController();
     const clock = new VirtualClock();
     const addresses = Array.from({ length: 98 }, (_, index) => `10.0.8.${index + 1}`);

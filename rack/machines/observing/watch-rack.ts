@@ -24,6 +24,7 @@ import type { Clock } from '../../../core/ports.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { type Millis, millis, minutes, seconds } from '../../../core/values/millis.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { choosingClasses } from '../../file/classes/choosing-classes.ts';
 import { mayBeChosen } from '../../file/classes/class-of-machine.ts';
 import type { Look } from '../choosing/find-machine.ts';
@@ -39,17 +40,17 @@ import type { SubnetScan } from './scan-subnets.ts';
 /** Why the Talos API at an address could not be read. */
 export type ReadFailure = Pick<Fault, 'code' | 'message'>;
 
-/** The rack as it is known now, and the two ways in which it becomes known: facts that come by, and going to look. */
+/** The current view of the rack, fed by passively observed facts and by polling. */
 export interface RackWatch {
   rack(): Rack;
   observe(fact: Fact): void;
-  /** Why the last look at an address saw nothing, in words; `undefined` when it saw something, or nobody looked. */
+  /** Why the last read of an address failed; `undefined` if it succeeded or none was attempted. */
   lastFailure(address: string): ReadFailure | undefined;
-  /** Whether anybody has looked at an address, whatever came of it. */
+  /** Whether a read of this address has completed, successfully or not. */
   hasLooked(address: string): boolean;
-  /** Reads one address now; what it says becomes a fact, and so does its silence. */
+  /** Inspects one address now and records the result, or the failure, as a fact. */
   readonly look: Look;
-  /** Looks at every address worth looking at, again and again, until the signal aborts. */
+  /** Polls all relevant addresses until the signal aborts. */
   scout(every: Millis, signal: AbortSignal): Promise<void>;
 }
 
@@ -59,21 +60,21 @@ export interface RackWatchOptions {
   readonly emit: Emit;
   readonly read: ((address: string, signal: AbortSignal) => Promise<TalosObservation>) &
     Partial<Pick<ReadTalos, 'close'>>;
-  /** More addresses at which machines may answer, named by the operator. */
+  /** Additional addresses given by the operator. */
   readonly addresses?: readonly string[];
-  /** Ranges to look through for machines that nobody has heard of. */
+  /** A scan of the operator's ranges for undiscovered machines. */
   readonly scan?: SubnetScan;
-  /** The rack's own subnet, looked through for as long as a machine may be missing. */
+  /** A scan of the rack's own subnet, repeated while a machine may be missing. */
   readonly nearby?: SubnetScan;
-  /** Machines that nobody named are to be found, too. */
+  /** Also discover machines that the rack file does not list. */
   readonly isOpenToAll?: boolean;
-  /** Told each machine that concerns us, whenever something of it was seen. */
+  /** Called whenever a relevant machine is seen. */
   readonly remember: (machine: Machine) => void;
-  /** Told of who takes up too much room. */
+  /** Called when a machine is evicted to bound memory. */
   readonly forget?: (machine: Machine) => void;
 }
 
-/** What firmware asked for in an earlier run says nothing of this one. */
+/** Drops the boot request recorded by an earlier run, which says nothing about this one. */
 function withoutBoot(fact: Fact & { readonly kind: 'known' }): Fact {
   const { boot: _, ...machine } = fact.machine;
   return { ...fact, machine };
@@ -81,20 +82,22 @@ function withoutBoot(fact: Fact & { readonly kind: 'known' }): Fact {
 
 const betweenSweeps: Millis = seconds(30);
 
-/** Machines that tell the UUID of one entry under MAC addresses that the rack file does not name: two hold each other already. */
+/**
+ * Limit on machines that report an entry's UUID with unlisted MAC addresses. Two are already enough to hold each other.
+ */
 const mostAlike = 8;
 
-/** Whom the rack file does not mean is asked again who it is, but not all the time. */
+/** How often a scan inspects a machine again that is not in the rack file. */
 const betweenLooksAtStranger: Millis = minutes(5);
 
 /**
- * Scouting goes at this pace at most: all of a rack at once, but a hall of a thousand machines in turns of 20 s, so that those
- * that boot are answered meanwhile. Who waits for one machine looks at it more often.
+ * Rate limit for polling: a whole rack at once, but a thousand machines in rounds of 20 s, so that boot requests are
+ * still served. A step that waits for one machine polls it more often.
  */
 const looksAtOnce = 20;
 const leastBetweenLooks: Millis = millis(200);
 
-/** A member of the cluster that runs has no news for a scout: whoever changes it looks at it himself. */
+/** Running cluster members are polled rarely, because a step that changes one polls it itself. */
 const betweenLooksAtMember = ({ machines }: RackSpec): Millis => seconds(Math.max(20, machines.length / 5));
 
 export function watchRack(options: RackWatchOptions): RackWatch {
@@ -104,20 +107,20 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const failures = new Map<string, ReadFailure>();
   const looked = new Set<string>();
   const claimed = new Set<string>();
-  /** When a machine was read at an address that nobody wants. */
+  /** When an unlisted machine was last inspected, by address. */
   const strangers = new Map<string, number>();
-  /** Until when the scout leaves an address alone, by the steady clock. */
+  /** The monotonic time until which polling skips an address. */
   const resting = new Map<string, number>();
   const unnamed = new UnnamedMachines();
   const isNamed = namedMachines(spec);
 
-  /** Other hosts ask DHCP for an address too; they are none of our business. */
+  /** Filters out unrelated hosts that only requested a DHCP lease. */
   const concernsUs = (machine: Machine) =>
     machine.boot !== undefined || machine.talos !== undefined || entriesOf(machine, spec).length > 0;
 
   const hasNoNames = spec.machines.length === 0 && choosingClasses(spec).length === 0;
 
-  /** Whether it may come to be one of ours. Whoever may not is held, and there is nothing to read. */
+  /** Whether the machine could join this rack. Any other is held and not inspected. */
   const isWelcome = (machine: Machine) =>
     hasNoNames ||
     options.isOpenToAll === true ||
@@ -127,7 +130,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const alikeTo = ({ uuid }: Machine) =>
     uuid === undefined ? [] : machinesWithUuid(rack, uuid).filter(({ macs }) => !isNamed({ macs }));
 
-  /** Firmware tells everybody its UUID, and anybody can repeat it. Who was read is kept before those who only asked. */
+  /** Evicts excess machines with the same UUID, which any host can replay. Inspected machines are evicted last. */
   const forgetAlike = (machine: Machine) => {
     const alike = alikeTo(machine);
     if (alike.length <= mostAlike) return;
@@ -154,25 +157,25 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     rack = forgetMachines(rack, [mac]);
   };
 
-  /** Where there is no rack file yet, a machine that nobody names is no stranger but what is looked for. */
+  /** Emits `machine.found`. Without a rack file, unlisted machines are what discovery is looking for. */
   const tellFound = (machine: Machine & { readonly talos: TalosObservation }) => {
     const { talos, id, macs } = machine;
     const disks = talos.disks.filter(({ transport = '' }) => transport !== '').length;
-    const count = `${disks} ${disks === 1 ? 'disk' : 'disks'}`;
-    const about = [talos.stage, count, describeHardware(talos) || 'says nothing of itself'].join(', ');
+    const count = plural(disks, 'disk');
+    const about = [talos.stage, count, describeHardware(talos) || 'no hardware information'].join(', ');
     const [mac] = macs;
     if (mac === undefined || said.get(id) === about) return;
     said.set(id, about);
     emit({ type: 'machine.found', mac, address: talos.address, about });
   };
 
-  /** Once for each machine: whoever asks in its name may do so a thousand times. */
+  /** Emits once per machine, because a spoofed request may be repeated any number of times. */
   const tellClaim = ({ macs, uuid, claimed: [other] = [] }: Machine, name: string) => {
     if (other === undefined || claimed.has(name)) return;
     claimed.add(name);
     const reason =
-      `somebody asked to boot with a MAC address of ${name} (${macs.join(' ')}) and the UUID ${other}, and it has told ${String(uuid)}: ` +
-      'its firmware says another one than Talos, or somebody else asks in its name. It is known by what it answers, so this holds nobody.';
+      `a boot request used a MAC address of ${name} (${macs.join(' ')}) with UUID ${other}, but the machine reported ${String(uuid)}: ` +
+      'either its firmware and Talos report different UUIDs, or another host is impersonating it. The machine is identified by its Talos response, so it is not held.';
     emit({ type: 'machine.claimed', machine: name, reason });
   };
 
@@ -199,7 +202,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     }
   };
 
-  /** The clock of this computer may be set back while we run; what comes later is later all the same. */
+  /** A strictly increasing timestamp, even if the host clock is set back. */
   const moment = () => Math.max(clock.now().getTime(), latestOf(rack) + 1);
 
   const learn = (fact: Fact) => {
@@ -209,7 +212,8 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     forgetOldest(macs);
     const isAbout = (machine: Machine) => machine.macs.some((mac) => macs.includes(mac)) || isNamed(machine);
     const joined = machinesJoined(rack, macs);
-    // All strangers may tell one UUID: where the rack file does not name it, one of them says nothing of the others.
+    // Many unknown machines may share a UUID. Unless the rack file lists it, a fact about one does not affect the
+    // others.
     const isNamedUuid = joined.some(({ uuid }) => isNamed({ macs: [], uuid }));
     for (const machine of (isNamedUuid ? machinesAround(rack, macs) : joined).filter(isAbout)) tell(machine);
   };
@@ -232,7 +236,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     } catch (thrown) {
       if (!signal.aborted) {
         resting.delete(address);
-        // Who was silent before is still: only what answered since can fall silent.
+        // Only the first failure is a state change.
         const isNews = !failures.has(address);
         const { code, message } = faultFrom(thrown);
         failures.set(address, { code, message });
@@ -247,7 +251,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     }
   };
 
-  /** Machines that come up later are found by the next round. */
+  /** Scans repeatedly, so that machines that boot later are found in the next round. */
   const sweep = async (through: SubnetScan | undefined, isWorthIt: () => boolean, signal: AbortSignal) => {
     while (through !== undefined && !signal.aborted) {
       const isDue = (address: string) => moment() - (strangers.get(address) ?? -Infinity) >= betweenLooksAtStranger;
@@ -257,7 +261,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     }
   };
 
-  /** However long ago it was given them: no install is planned before each was looked at. */
+  /** The addresses not inspected yet, however old. No install is planned until each has been inspected. */
   const notLookedAt = (machine: Machine) =>
     (machine.addresses ?? []).map(({ address }) => address).filter((address) => !looked.has(address));
 
@@ -268,7 +272,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
       const resolution = resolveMachine(entry, spec, rack);
       return resolution.kind === 'absent' || (resolution.kind === 'found' && resolution.machine.talos === undefined);
     });
-  /** Those whose place is known are asked there first: a rack that is whole is never looked through. */
+  /** Delays the scan until known addresses have been polled, so that a complete rack is never scanned. */
   const sweepNearby = async (after: Millis, signal: AbortSignal) => {
     await clock.sleep(after, signal);
     await sweep(nearby, mayMissSomebody, signal);
@@ -282,7 +286,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     look,
     async scout(every, signal) {
       const underWay = new Map<string, Promise<unknown>>();
-      /** The one that was looked at longest ago first. */
+      /** Least recently polled first. */
       const queue = new Set<string>();
       const sweeping = Promise.all([sweep(scan, () => true, signal), sweepNearby(every, signal)]);
       while (!signal.aborted) {

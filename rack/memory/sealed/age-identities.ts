@@ -1,7 +1,7 @@
 import type { Files } from '../../../core/ports.ts';
 import { identityMissing, secretsTooOpen } from './secrets-faults.ts';
 
-/** Reads a file that holds secrets. Fault `installer/secrets-too-open` when others may read it, too. */
+/** Reads a file that contains secrets. Fault: `installer/secrets-too-open` if other users have access to it. */
 export async function readPrivate(file: string, files: Pick<Files, 'mode' | 'readText'>): Promise<string | undefined> {
   const mode = await files.mode(file);
   if (mode !== undefined && (mode & 0o077) !== 0) {
@@ -10,7 +10,10 @@ export async function readPrivate(file: string, files: Pick<Files, 'mode' | 'rea
   return files.readText(file);
 }
 
-/** All identities of a key file of age-keygen or SOPS: which of several opens a file, only trying tells. None when it is not there. */
+/**
+ * Reads all identities from an age-keygen or SOPS key file, since only trying shows which one decrypts a file. Empty if
+ * the key file is missing.
+ */
 export async function readIdentities(
   path: string,
   files: Pick<Files, 'mode' | 'readText'>,
@@ -22,8 +25,8 @@ export async function readIdentities(
 }
 
 /**
- * The identity that `path` is to be sealed with; made when there is none. Fault `installer/identity-missing` when its file is there and
- * holds none: it is somebody's, and neither used nor replaced.
+ * Returns the identity to encrypt `path` with, generating one if the key file is missing. Fault:
+ * `installer/identity-missing` if the key file exists without an identity; such a file is never replaced.
  */
 export async function ensureIdentity(path: string, identityPath: string, files: Files): Promise<string> {
   const [sealer] = await readIdentities(identityPath, files);

@@ -1,7 +1,7 @@
 import type { Files } from '../../../core/ports.ts';
 import { readSealed, type SealedPlace, writeSealed } from './sealed-file.ts';
 
-/** Who may write into the bucket of the backups: an access key of S3. */
+/** S3 credentials for the backup bucket. */
 export interface BucketLogin {
   readonly keyId: string;
   readonly secret: string;
@@ -17,13 +17,16 @@ const sealedIn = ({ stateDirectory, identityPath }: LoginPlace): SealedPlace => 
   identityPath,
 });
 
-/** The one that was sealed for a rack; `undefined` when nobody has. Faults as of the sealed keys of the cluster. */
+/**
+ * Decrypts the stored credentials; `undefined` if there are none. Throws the same faults as reading the cluster
+ * secrets.
+ */
 export const readBucketLogin = async (
   place: LoginPlace,
   files: Pick<Files, 'mode' | 'readText'>,
 ): Promise<BucketLogin | undefined> => (await readSealed(sealedIn(place), files)) as BucketLogin | undefined;
 
-/** Seals it in the place of an older one. Gives where it is. */
+/** Encrypts and stores the credentials, replacing any earlier ones. Returns the file path. */
 export async function keepBucketLogin(place: LoginPlace, login: BucketLogin, files: Files): Promise<string> {
   const sealed = sealedIn(place);
   await writeSealed(sealed, login, files);

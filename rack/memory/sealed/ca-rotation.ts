@@ -1,31 +1,33 @@
 import { defineFault } from '../../../core/fault.ts';
 import type { RotatedAuthority, TalosSecrets } from '../../../talos/index.ts';
 
-/** One certificate authority on its way to another. It is sealed beside the keys for as long as a machine may trust both. */
+/**
+ * A CA rotation in progress. It is stored encrypted next to the secrets for as long as a machine may trust both CAs.
+ */
 export interface CaRotation {
   readonly authority: RotatedAuthority;
   readonly from: TalosSecrets['osCa'];
   readonly to: TalosSecrets['osCa'];
 }
 
-/** As they are typed. */
+/** The CA names on the command line. */
 export const authorityWords = { osCa: 'talos', kubernetesCa: 'kubernetes' } as const;
 
 export const rotationUnfinished = defineFault<Pick<CaRotation, 'authority'>>('rack/rotation-unfinished', {
   kind: 'operator',
   exitCode: 3,
   title: ({ authority }) => `The rotation of the ${authorityWords[authority]} CA is not finished`,
-  state: () => 'Nothing was changed: what is made now would know one of its two authorities only.',
-  remedy: ({ authority }) => `rackwright secrets rotate ${authorityWords[authority]} brings it to its end.`,
+  state: () => 'Nothing was changed: anything generated now would trust only one of the two CAs.',
+  remedy: ({ authority }) => `Finish it with rackwright secrets rotate ${authorityWords[authority]}.`,
 });
 
-/** For whatever makes a whole config, or hands out the authorities. Fault `rack/rotation-unfinished`. */
+/** Call before generating a full machine config or exporting the CAs. Fault: `rack/rotation-unfinished`. */
 export async function ensureNoRotation(secrets: { rotation(): Promise<CaRotation | undefined> }): Promise<void> {
   const rotation = await secrets.rotation();
   if (rotation !== undefined) throw rotationUnfinished({ authority: rotation.authority });
 }
 
-/** Secrets to make clients of, and for nothing else: they sign as before, and their clients believe servers of both authorities. */
+/** Returns secrets for building clients only: they sign with the same CA, and the clients trust servers of both CAs. */
 export function trustingBoth(secrets: TalosSecrets, rotation: CaRotation | undefined): TalosSecrets {
   if (rotation === undefined) return secrets;
   const { authority, from, to } = rotation;

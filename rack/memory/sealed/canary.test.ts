@@ -25,7 +25,7 @@ import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { createFace } from '../../../ui/index.ts';
 import { type ClusterSecrets, clusterSecrets } from './cluster-secrets.ts';
 
-/** OpenSSL judges certificates by the real time. */
+/** OpenSSL validates certificates against the real time. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 const paths = {
   sealed: '/state/secrets.age',
@@ -34,7 +34,7 @@ const paths = {
   access: '/talosconfig',
 };
 
-describe('a run of the installer', () => {
+describe('an installer run', () => {
   const files = new MemoryFiles();
   const secrets: ClusterSecrets = clusterSecrets({
     path: paths.sealed,
@@ -59,7 +59,7 @@ describe('a run of the installer', () => {
       stop: never,
     });
   };
-  /** All that anybody ever sees of a run, and the one file that is open to who may read the folder of the state. */
+  /** All visible output of a run, plus the one unencrypted file in the state directory. */
   const shown = async () => [
     everythingOf(events),
     await printed('plain'),
@@ -99,17 +99,17 @@ describe('a run of the installer', () => {
     });
   }, 60_000);
 
-  it('shows no secret when it mints the keys and writes the files that open the cluster', async () => {
+  it('leaks no secret when it generates the secrets and writes the client configs', async () => {
     expect(events.map(({ type }) => type)).toContain('file.written');
     for (const seen of await shown()) expect(leaksIn(seen)).toEqual([]);
     expect(leaksIn((await files.readText(paths.sealed))!)).toEqual([]);
-    // What it is all about is in the places that are for it, and these are for their owner alone.
+    // The secrets are in the intended files, which only their owner can read.
     expect(leaksIn((await files.readText(paths.access))!)).toEqual(['clientKey']);
     expect(leaksIn((await files.readText(paths.identity))!)).toEqual(['identity']);
     for (const path of [paths.access, paths.identity, paths.sealed]) expect(await files.mode(path)).toBe(0o600);
   });
 
-  it('shows no secret when machines refuse their config with words of it', async () => {
+  it('leaks no secret when a machine rejects its config and quotes it', async () => {
     const opened = (await secrets.read())!;
     const config = renderMachineConfig({ ...exampleRequest('controlplane'), secrets: opened });
     const quotes = config.match(/[^]{1,3000}/g)!;
@@ -148,7 +148,7 @@ describe('a run of the installer', () => {
     }
   });
 
-  it('shows no secret when its own files are spoilt, exchanged or open to others', async () => {
+  it('leaks no secret when its files are corrupt, swapped or readable by others', async () => {
     const sealed = files.contents.get(paths.sealed)!;
     const identity = files.contents.get(paths.identity)!;
     const plain = await openSecrets(

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Clock, Files } from '../../../core/ports.ts';
 import { type AuthorityCertificates, readCertificate } from '../../../talos/index.ts';
 
-/** Sealed keys as they lie on the disk, and the identities that are there to open them. */
+/** The encrypted secrets as stored on disk, and the age identities available to decrypt them. */
 export interface SealedKeys {
   readonly sealed: string;
   readonly identities: readonly string[];
@@ -15,23 +15,25 @@ interface ListPorts {
 }
 
 /**
- * The certificates of a cluster's authorities beside its sealed keys: they are no secret, and saying how long they are good needs no
- * key. The list is signed, so that only who may open the keys can make it, for these certificates and these sealed keys.
+ * A cache of the CA certificates next to the encrypted secrets, so that expiry can be reported without decrypting. The
+ * certificates are public. The list is signed, so only a holder of the identities can create it, and it is bound to
+ * these certificates and these encrypted secrets.
  */
 export function certificateList(directory: string, { files, clock }: ListPorts) {
   const path = join(directory, 'certificates.signed');
   return {
-    /** `undefined` when there is none, when it is damaged or not of these keys, and when one of them has ended. */
+    /** Returns `undefined` if the list is missing, corrupt or for other secrets, or if a certificate has expired. */
     async read(keys: SealedKeys): Promise<AuthorityCertificates | undefined> {
       const list = await files.readText(path).catch(() => undefined);
       const [signature, text = ''] = (list ?? '').split('\n');
       if (signature !== sign(text, keys)) return undefined;
       const certificates = JSON.parse(text) as AuthorityCertificates;
-      // They were good when this was signed, and time is all that can have changed since: who opens the keys tells what has ended.
+      // They were valid when signed, so only expiry needs checking. Decrypting the secrets then reports which one
+      // expired.
       const hasEnded = ({ crt }: { crt: string }) => (readCertificate(crt)?.validToDate ?? 0) <= clock.now();
       return Object.values(certificates).some(hasEnded) ? undefined : certificates;
     },
-    /** Without the list it only takes longer: what stands in its way is nobody's concern. */
+    /** Write errors are ignored, because the list is only a cache. */
     async keep(certificates: AuthorityCertificates, keys: SealedKeys): Promise<void> {
       const text = JSON.stringify(certificates);
       await files.writeAtomically(path, `${sign(text, keys)}\n${text}\n`, 0o600).catch(() => undefined);
@@ -39,7 +41,7 @@ export function certificateList(directory: string, { files, clock }: ListPorts) 
   };
 }
 
-/** The certificates alone, whatever else is with them. */
+/** Extracts the CA certificates, without keys or other fields. */
 export const certificatesOf = ({
   osCa,
   kubernetesCa,

@@ -14,7 +14,7 @@ function site(files = new MemoryFiles()) {
 }
 
 describe('clusterSecrets', () => {
-  it('has none before they are minted, and the same ones in every later run', async () => {
+  it('is empty until generated, then returns the same secrets in every run', async () => {
     const { files, secrets } = site();
     expect(await secrets.read()).toBeUndefined();
     expect(await secrets.keys()).toBeUndefined();
@@ -28,7 +28,7 @@ describe('clusterSecrets', () => {
     expect(sealed).not.toContain(minted?.clusterSecret);
   });
 
-  it('gives no keys out that were made while the clock was ahead, once it is right again', async () => {
+  it('discards client keys issued while the clock was ahead once it is corrected', async () => {
     let year = 2028;
     const clock = Object.assign(new VirtualClock(), { now: () => new Date(`${year}-01-01`) });
     const secrets = clusterSecrets({ path, identityPath, files: new MemoryFiles(), clock, random: trueRandom });
@@ -38,7 +38,7 @@ describe('clusterSecrets', () => {
     await expect(secrets.keys()).rejects.toMatchObject({ code: 'talos/authority-not-begun' });
   });
 
-  it('seals to the identity that is there, and leaves it alone', async () => {
+  it('encrypts to an existing identity without modifying it', async () => {
     const first = site();
     await first.secrets.mint();
     const identity = `# created: 2026-01-01\n${(await first.files.readText(identityPath)) ?? ''}`;
@@ -49,7 +49,7 @@ describe('clusterSecrets', () => {
     expect(await site(second.files).secrets.read()).toBeDefined();
   });
 
-  it.each([path, identityPath])('refuses %s when others may read it', async (open) => {
+  it.each([path, identityPath])('rejects %s if others can read it', async (open) => {
     const { files, secrets } = site();
     await secrets.mint();
     files.contents.set(open, { ...files.contents.get(open)!, mode: 0o640 });
@@ -66,7 +66,7 @@ describe('clusterSecrets', () => {
   };
   const certificatesOf = async (files: MemoryFiles) => site(files).secrets.certificates();
 
-  it('tells the certificates without opening a key, and nothing that is secret', async () => {
+  it('returns the certificates without decrypting, and no secret', async () => {
     expect(await site().secrets.certificates()).toBeUndefined();
     const { files, secrets } = await sealedSite();
     const { osCa, kubernetesCa, etcdCa, aggregatorCa } = (await secrets.read())!;
@@ -78,7 +78,7 @@ describe('clusterSecrets', () => {
     expect(await certificatesOf(files)).toEqual(shown);
   });
 
-  it('opens the keys where the list is missing, damaged, or of other keys, and mends it', async () => {
+  it('decrypts the secrets and rebuilds the list if it is missing, corrupt or for other secrets', async () => {
     const { files, secrets } = await sealedSite();
     const truth = await secrets.certificates();
     const good = (await files.readText(list))!;
@@ -100,7 +100,7 @@ describe('clusterSecrets', () => {
     expect(await certificatesOf(files)).toEqual(truth);
   });
 
-  it('tells no certificate of keys that do not open, or have ended', async () => {
+  it('returns no certificates for secrets that cannot be decrypted or have expired', async () => {
     const { files } = await sealedSite();
     const later = Object.assign(new VirtualClock(), { now: () => new Date('2040-01-01') });
     const random = { bytes: () => new Uint8Array() };
@@ -113,7 +113,7 @@ describe('clusterSecrets', () => {
     await expect(certificatesOf(files)).rejects.toMatchObject({ code: 'installer/identity-missing' });
   });
 
-  it('says when the identity is gone, and never seals to a file that holds none', async () => {
+  it('reports a missing identity and never encrypts to a key file without one', async () => {
     const { files, secrets } = site();
     await secrets.mint();
     files.contents.delete(identityPath);

@@ -6,29 +6,38 @@ import { type CaRotation, trustingBoth } from './ca-rotation.ts';
 import { certificateList, certificatesOf, type SealedKeys } from './certificate-list.ts';
 import { identityMissing } from './secrets-faults.ts';
 
-/** The keys of one cluster, which can be read without what makes new ones: on disk only sealed, opened only in memory. */
+/**
+ * The secrets of one cluster: encrypted on disk and decrypted only in memory. Reading them does not load the code that
+ * generates them.
+ */
 export interface ClusterSecrets {
   readonly path: string;
-  /** `undefined` when none were minted yet. Faults: `installer/secrets-too-open`, `installer/identity-missing`, `talos/secrets-locked`. */
+  /**
+   * Returns `undefined` if none have been generated. Faults: `installer/secrets-too-open`,
+   * `installer/identity-missing`, `talos/secrets-locked`.
+   */
   read(): Promise<TalosSecrets | undefined>;
-  /** The certificates in them, without opening any key where the list beside them is theirs. Faults of `read`. */
+  /** The CA certificates, without decrypting if the cached list is valid. Throws the same faults as `read`. */
   certificates(): Promise<AuthorityCertificates | undefined>;
-  /** Makes new ones and seals them; the file appears whole or not at all. */
+  /** Generates new secrets, encrypts them and writes the file atomically. */
   mint(): Promise<void>;
-  /** Seals those of a cluster that exists. Faults of `read`, and those of secrets that are good for nothing. */
+  /**
+   * Encrypts and stores the secrets of an existing cluster. Throws the faults of `read`, and faults for invalid
+   * secrets.
+   */
   seal(secrets: TalosSecrets): Promise<void>;
-  /** An admin's client certificate for the Talos API, made once per process; `undefined` before `mint`. */
+  /** An admin client certificate for the Talos API, issued once per process; `undefined` before `mint`. */
   keys(): Promise<TalosKeys | undefined>;
-  /** The rotation that was begun and not finished. Faults of `read`. */
+  /** The CA rotation in progress, if any. Throws the same faults as `read`. */
   rotation(): Promise<CaRotation | undefined>;
-  /** Seals it; `undefined` when it is finished, and the old key is to be forgotten. */
+  /** Stores the rotation encrypted. Pass `undefined` when it is finished, to discard the old key. */
   keepRotation(rotation: CaRotation | undefined): Promise<void>;
 }
 
 export interface ClusterSecretsOptions {
-  /** The sealed file. */
+  /** The encrypted file. */
   readonly path: string;
-  /** The age identity that opens it, in the form of SOPS and age-keygen; made when there is none. */
+  /** The age key file, in the format of SOPS and age-keygen. It is created if missing. */
   readonly identityPath: string;
   readonly files: Files;
   readonly clock: Clock;
@@ -117,7 +126,7 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
     async keys() {
       const secrets = await read();
       if (secrets === undefined) return undefined;
-      // A certificate that was made before the clock was set back may not have begun yet, and neither may its authority.
+      // After the clock is set back, the cached certificate and its CA may not be valid yet.
       if (clock.now().getTime() < keysAskedAt) keys = undefined;
       keysAskedAt = clock.now().getTime();
       keys ??= import('../../../talos/keys/certificates/client-certificate.ts').then(async ({ createAdminKeys }) =>

@@ -3,13 +3,15 @@ import { openSecrets, sealSecrets } from '../../../talos/index.ts';
 import { ensureIdentity, readIdentities, readPrivate } from './age-identities.ts';
 import { identityMissing } from './secrets-faults.ts';
 
-/** A file with secrets of a rack, and the age identities that open it. */
+/** An encrypted file of a rack, and the age key file that decrypts it. */
 export interface SealedPlace {
   readonly path: string;
   readonly identityPath: string;
 }
 
-/** What was sealed there as JSON; `undefined` when nothing was. Faults as of the sealed keys of the cluster. */
+/**
+ * Decrypts and parses a JSON file; `undefined` if it is missing. Throws the same faults as reading the cluster secrets.
+ */
 export async function readSealed(
   { path, identityPath }: SealedPlace,
   files: Pick<Files, 'mode' | 'readText'>,
@@ -21,7 +23,7 @@ export async function readSealed(
   return JSON.parse(await openSecrets(sealed, openers.join('\n')));
 }
 
-/** Seals it in the place of what is there. An identity is made when there is none. */
+/** Encrypts the content and replaces the file. Generates an identity if there is none. */
 export async function writeSealed({ path, identityPath }: SealedPlace, content: unknown, files: Files): Promise<void> {
   const sealer = await ensureIdentity(path, identityPath, files);
   await files.writeAtomically(path, await sealSecrets(JSON.stringify(content), sealer), 0o600);

@@ -3,16 +3,16 @@ import { defineFault } from '../../../core/fault.ts';
 export const secretsLost = defineFault<{ path: string }>('installer/secrets-lost', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path }) => `The keys of this cluster were minted before, and ${path} is not there any more`,
-  state: () => 'No new keys were made: machines that were installed with the old ones would not accept them.',
+  title: ({ path }) => `Secrets were generated for this cluster earlier, but ${path} is missing`,
+  state: () => 'No new secrets were generated: machines installed with the old ones would reject them.',
   remedy: ({ path }) =>
-    `Restore ${path} from a backup. To begin a new cluster instead, give it another name in the rack file.`,
+    `Restore ${path} from a backup. To create a new cluster instead, give it a different name in the rack file.`,
 });
 
 export const secretsTooOpen = defineFault<{ path: string; mode: string }>('installer/secrets-too-open', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path, mode }) => `${path} may be read by others (mode ${mode})`,
+  title: ({ path, mode }) => `${path} is accessible to other users (mode ${mode})`,
   state: () => 'Nothing was started.',
   remedy: ({ path }) => `Run: chmod 600 ${path}`,
 });
@@ -20,16 +20,16 @@ export const secretsTooOpen = defineFault<{ path: string; mode: string }>('insta
 export const identityMissing = defineFault<{ path: string; identityPath: string }>('installer/identity-missing', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path, identityPath }) => `${path} is sealed, and ${identityPath} holds no age identity to open it`,
+  title: ({ path, identityPath }) => `${path} is encrypted, but ${identityPath} contains no age identity to decrypt it`,
   state: () => 'Nothing was started.',
-  remedy: ({ identityPath }) => `Restore ${identityPath} from a backup, or name the right file with SOPS_AGE_KEY_FILE.`,
+  remedy: ({ identityPath }) => `Restore ${identityPath} from a backup, or point SOPS_AGE_KEY_FILE at the right file.`,
 });
 
 export const noSecrets = defineFault<{ rack: string; path: string }>('installer/no-secrets', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack, path }) => `There are no keys of the cluster ${rack} in ${path}`,
+  title: ({ rack, path }) => `No secrets for cluster ${rack} found in ${path}`,
   state: () => 'Nothing was written.',
   remedy: () =>
-    'Install the cluster with rackwright up, take over the keys of one that exists with rackwright secrets import, or name the right state directory with --state.',
+    'Install the cluster with rackwright up, import the secrets of an existing one with rackwright secrets import, or pass the right state directory with --state.',
 });
