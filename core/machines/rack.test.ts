@@ -88,7 +88,7 @@ describe('machine identity', () => {
       expect(machine.conflicts).toBeUndefined();
       expect(identityOf(machine, rack)).toMatchObject({
         kind: 'macs',
-        because: expect.stringContaining('too') as string,
+        because: expect.stringContaining('is also reported by') as string,
       });
     }
     expect(machinesWithUuid(rack, uuid('a'))).toHaveLength(2);
