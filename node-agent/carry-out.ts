@@ -14,7 +14,7 @@ import { arrangePool } from './pools/arrange-pool.ts';
 import { comparePool } from './pools/compare-pool.ts';
 import { makePool, surveyPool } from './pools/make-pool.ts';
 
-/** Does what one order asks for, and nothing else. Fault `node/unread`; throws for what is no order. */
+/** Parses and runs one command. Fault `node/unread`; also throws if the text is not a valid command. */
 export async function carryOut(
   world: NodeWorld,
   text: string,

@@ -1,6 +1,9 @@
-/** The programs that make volumes on a node: a word of their command line, and what is said when none has it. */
+/**
+ * The processes that provision volumes on a node: a substring of their command line, and the message if none is
+ * running.
+ */
 export const keepers = {
-  linstor: { word: 'com.linbit.linstor.core.Satellite', absent: 'no satellite of LINSTOR runs here' },
-  // Its controller is the same program, without this argument.
-  openebs: { word: 'lvm-driver\0--nodeid', absent: 'no LVM driver of OpenEBS runs here' },
+  linstor: { word: 'com.linbit.linstor.core.Satellite', absent: 'no LINSTOR satellite is running on this node' },
+  // The OpenEBS controller is the same binary without this argument.
+  openebs: { word: 'lvm-driver\0--nodeid', absent: 'no OpenEBS LVM driver is running on this node' },
 } as const;

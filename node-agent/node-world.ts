@@ -1,20 +1,20 @@
 import type { Millis } from '../core/values/millis.ts';
 
 export interface ProgramResult {
-  /** 0 when all went well; `undefined` when it is not there, or was ended because it took too long. */
+  /** `undefined` if the program was not found or was killed after its timeout. */
   readonly exitCode: number | undefined;
   readonly output: string;
   readonly errors: string;
 }
 
-/** The machine on which the agent runs, as root and with all its devices. */
+/** The host on which the agent runs, as root and with access to all devices. */
 export interface NodeWorld {
-  /** Runs a program to its end, without a shell and without input. Never rejects. */
+  /** Runs a program to completion, without a shell or stdin. Never rejects. */
   run(program: string, args: readonly string[], within: Millis): Promise<ProgramResult>;
   /** `undefined` when there is no such file. */
   readText(path: string): Promise<string | undefined>;
-  /** The number of a process with this word in its command line, in whatever container. */
+  /** Finds the PID of a process, in any container, whose command line contains this word. */
   findProcess(word: string): Promise<number | undefined>;
-  /** The kernel says that somebody has claimed the device: a mount, DRBD, ZFS, in whatever container. */
+  /** Whether the kernel reports an exclusive holder of the device, in any container: a mount, DRBD or ZFS. */
   isInUse(path: string): Promise<boolean>;
 }

@@ -5,23 +5,26 @@ const peer = z.object({
   connection: z.string(),
   role: z.string(),
   isClient: z.boolean(),
-  /** This node is being filled from it. */
+  /** This peer is the sync source of this node. */
   isSource: z.boolean(),
-  /** What this node knows to differ between the two. */
+  /** The amount of data that this node knows to differ from the peer. */
   outOfSyncKiB: z.number(),
 });
 
-/** One node's end of a volume, as DRBD itself tells it: LINSTOR was seen to call a link connected that was StandAlone. */
+/**
+ * The state of a resource on one node, read from DRBD itself. LINSTOR has been observed to report a StandAlone
+ * connection as Connected.
+ */
 const drbdEnd = z.object({
   resource: z.string(),
   role: z.string(),
-  /** It has no data, by intention. */
+  /** Intentionally diskless. */
   isClient: z.boolean(),
   isUpToDate: z.boolean(),
   peers: z.array(peer),
 });
 export type DrbdEnd = z.infer<typeof drbdEnd>;
 
-/** What the agent answers to `listen` and `link`. */
+/** The response to `listen` and `link`. */
 export const endsAnswer = z.object({ ends: z.array(drbdEnd).readonly(), obstacles: z.array(z.string()).readonly() });
 export type EndsAnswer = z.infer<typeof endsAnswer>;

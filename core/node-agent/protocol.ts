@@ -1,27 +1,27 @@
 import { z } from 'zod';
 import { poolKind } from '../rack-spec/keys/storage.ts';
 
-/** How a plan names a disk: never by a path, which a boot may give to another one. */
+/** Identifies a disk by serial or WWID. Paths are never used, because a reboot may assign them to other disks. */
 const diskName = z.union([z.strictObject({ serial: z.string().min(1) }), z.strictObject({ wwid: z.string().min(1) })]);
 export type DiskName = z.infer<typeof diskName>;
 
 const disks = z.array(diskName).min(1);
 
-/** No program takes it for an option. */
+/** A name that cannot be mistaken for a command-line option. */
 const word = z.string().regex(/^\w[\w.-]*$/);
 
-/** A pool as its node has it: a volume group or a pool of ZFS, and for a thin pool its `volume` in that. */
+/** A pool on its node. `group` is the volume group or ZFS pool; `volume` is the LVM thin pool inside it. */
 const nodePool = z.strictObject({
   kind: poolKind,
   group: word,
   volume: word,
   mirror: z.boolean().optional(),
-  /** Its volumes are made by OpenEBS, not by LINSTOR. */
+  /** OpenEBS provisions its volumes instead of LINSTOR. */
   isLocal: z.boolean().optional(),
 });
 export type NodePool = z.infer<typeof nodePool>;
 
-/** `connect` and `restart` lose nothing. `discard` gives up what only this node has of a volume. */
+/** `connect` and `restart` lose no data. `discard` drops the changes that only this node has. */
 const link = z.strictObject({
   resource: word,
   peers: z.array(word).min(1),
@@ -29,25 +29,28 @@ const link = z.strictObject({
 });
 export type Link = z.infer<typeof link>;
 
-/** What the agent is asked for, as the one argument that it takes. */
+/** A node agent command, passed as JSON in its only argument. Field names and values are a released protocol. */
 export const order = z.discriminatedUnion('do', [
-  /** Says what is on these disks, and what is in the way of emptying them. Writes nothing. */
+  /** Reports the contents of these disks and what prevents wiping them. Read-only. */
   z.strictObject({ do: z.literal('look'), disks }),
-  /** Takes apart what is made of these disks and wipes them, if they still hold exactly `approved`, the marks that the operator was shown. */
+  /**
+   * Removes the devices built on these disks and wipes them, if all their marks are in `approved`, which the operator
+   * was shown.
+   */
   z.strictObject({ do: z.literal('empty'), disks, approved: z.array(z.string()) }),
-  /** Says how the disks of a pool differ from these. Writes nothing. */
+  /** Compares the disks of a pool with these. Read-only. */
   z.strictObject({ do: z.literal('compare'), pool: nodePool, disks }),
-  /** Makes a pool lie on exactly these disks while it is used. Only empty ones are taken, and nothing on it is lost. */
+  /** Changes a pool, online, to use exactly these disks. Adds only empty disks and loses no data. */
   z.strictObject({ do: z.literal('arrange'), pool: nodePool, disks }),
-  /** Says whether a pool is there, or could be made of these disks. Writes nothing. */
+  /** Reports whether a pool exists or could be created from these disks. Read-only. */
   z.strictObject({ do: z.literal('survey'), pool: nodePool, disks }),
-  /** Makes it, if all of them are empty. */
+  /** Creates the pool if all disks are empty. */
   z.strictObject({ do: z.literal('make'), pool: nodePool, disks }),
-  /** Says what DRBD says here, and reads no disk: one may hang. */
+  /** Reports the DRBD state. Reads no disk, because a failed disk may hang. */
   z.strictObject({ do: z.literal('listen') }),
-  /** Has DRBD connect to peers again. */
+  /** Reconnects a DRBD resource to its peers. */
   z.strictObject({ do: z.literal('link'), link }),
-  /** Says how well all disks and the memory are, and what DRBD and LVM say. */
+  /** Reports disk and memory health and the state of DRBD and LVM. */
   z.strictObject({ do: z.literal('examine') }),
 ]);
 export type Order = z.infer<typeof order>;
@@ -56,20 +59,20 @@ const heldDisk = z.object({
   name: diskName,
   path: z.string(),
   sizeBytes: z.number(),
-  /** For people: who uses it, then volume groups, signatures and partitions. */
+  /** The contents, for display: devices in use, then volume groups, signatures and partitions. */
   holds: z.array(z.string()).readonly(),
-  /** The same for programs: equal as long as nobody has put something else there. */
+  /** Fingerprints of the contents. They stay equal until the disk is reformatted or reused. */
   marks: z.array(z.string()).readonly(),
-  /** The volume groups and ZFS pools that it is a part of. */
+  /** The volume groups and ZFS pools that the disk belongs to. */
   groups: z.array(z.string()).readonly(),
   lastUse: z.string().optional(),
 });
 export type HeldDisk = z.infer<typeof heldDisk>;
 
-/** What it answers to `look` and `empty`: how the disks are at the end. */
+/** The response to `look` and `empty`: the state of the disks after the command. */
 export const disksAnswer = z.object({
   disks: z.array(heldDisk).readonly(),
-  /** Why they cannot be emptied, or were not; none when they can, or are. */
+  /** Why the disks cannot be wiped or were not wiped. Empty on success. */
   obstacles: z.array(z.string()).readonly(),
 });
 export type DisksAnswer = z.infer<typeof disksAnswer>;
@@ -82,19 +85,19 @@ const poolDisk = z.object({
 });
 export type PoolDisk = z.infer<typeof poolDisk>;
 
-/** What it answers to `compare` and `arrange`: what the pool has still to take and to give back. */
+/** The response to `compare` and `arrange`: the disks still to add (`taken`) and to remove (`given`). */
 export const poolAnswer = z.object({
   taken: z.array(poolDisk).readonly(),
   given: z.array(poolDisk).readonly(),
-  /** There while the pool misses a disk: its mirrored volumes that still lack a half. */
+  /** Present while the pool is missing a disk. Lists the mirrored volumes that still lack a leg. */
   degraded: z.array(z.string()).readonly().optional(),
-  /** A thin pool has taken a disk, and has still to grow onto it. */
+  /** A disk was added to the volume group, but the thin pool has not been extended onto it. */
   hasIdleDisk: z.boolean().optional(),
   obstacles: z.array(z.string()).readonly(),
 });
 export type PoolAnswer = z.infer<typeof poolAnswer>;
 
-/** What it answers to `survey` and `make`. `fresh`: it lies on exactly these disks, and has no volume. */
+/** The response to `survey` and `make`. `fresh` means that the pool uses exactly these disks and has no volumes. */
 export const surveyAnswer = z.object({
   state: z.enum(['absent', 'fresh', 'used']),
   obstacles: z.array(z.string()).readonly(),

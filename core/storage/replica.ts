@@ -1,19 +1,19 @@
-/** One node's part of a resource, with what that node itself says of the others. */
+/** A resource on one node, with that node's view of its peers. */
 export interface Replica {
   readonly resource: string;
   readonly node: string;
   readonly flags: readonly string[];
-  /** It holds no data, by intention: a client or a tie-breaker. */
+  /** Intentionally diskless: a client or a tie-breaker. */
   readonly isDiskless: boolean;
-  /** Without DRBD nobody copies it. */
+  /** False for a volume that is not replicated. */
   readonly hasDrbd: boolean;
-  /** DRBD would let nobody write here, as on a copy that has lost its majority; it may call itself `UpToDate` all the same. */
+  /** DRBD would refuse writes here, for example after losing quorum. The disk state may still be `UpToDate`. */
   readonly isUnusable?: boolean;
-  /** Of its devices: 1000 of `/dev/drbd1000`. */
+  /** Device minor numbers: 1000 for `/dev/drbd1000`. */
   readonly minors: readonly number[];
-  /** As its users see it. */
+  /** The usable size. */
   readonly sizeBytes?: number | undefined;
-  /** `Connected`, or another word, by the name of the peer. */
+  /** The connection state by peer name, such as `Connected`. */
   readonly connections: Readonly<Record<string, string>>;
   readonly volumes: readonly ReplicaVolume[];
 }
@@ -21,9 +21,9 @@ export interface Replica {
 export interface ReplicaVolume {
   readonly number: number;
   readonly pool?: string | undefined;
-  /** What it takes of that. */
+  /** The space allocated in that pool. */
   readonly allocatedBytes?: number | undefined;
   readonly diskState?: string;
-  /** `Established`, or another word, by the name of the peer. */
+  /** The replication state by peer name, such as `Established`. */
   readonly replication: Readonly<Record<string, string>>;
 }

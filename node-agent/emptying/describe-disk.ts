@@ -5,7 +5,7 @@ import { zpoolsOf } from '../reading/parse-signatures.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 import { type ReadDisk, volumesOn } from './judge-emptying.ts';
 
-/** What an operator has to see before a disk is emptied: who uses it, then volume groups, then signatures. Pure. */
+/** Describes a disk for the operator before a wipe: devices in use, then volume groups, then signatures. */
 export function describeDisk(name: DiskName, reading: NodeReading, read: ReadDisk): HeldDisk {
   const { disk, signatures, busy, lastUse } = read;
   const groups = volumesOn(disk, reading.physical).filter(({ group }) => group !== '');
@@ -19,7 +19,7 @@ export function describeDisk(name: DiskName, reading: NodeReading, read: ReadDis
         const volumes = reading.logical.filter((volume) => volume.groupId === groupId).map((volume) => volume.name);
         return `volume group ${group} with ${volumes.join(', ') || 'no volumes'}`;
       }),
-      // Some have two headers.
+      // Some formats have two headers, which would be listed twice.
       ...new Set(
         signatures.map(({ type, label, on }) => `${type}${label === undefined ? '' : ` "${label}"`} on ${on}`),
       ),

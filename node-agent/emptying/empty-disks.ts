@@ -10,7 +10,7 @@ interface Look extends DisksAnswer {
   readonly verdict: EmptyingVerdict;
 }
 
-/** What is on the disks, and whether they could be emptied now. Writes nothing. Fault `node/unread`. */
+/** Reports the contents of the disks and whether they can be wiped now. Read-only. Fault `node/unread`. */
 export async function lookAtDisks(world: NodeWorld, names: readonly DiskName[]): Promise<Look> {
   const reading = await readNode(world);
   const { found, problems } = findDisks(names, reading.disks);
@@ -22,8 +22,8 @@ export async function lookAtDisks(world: NodeWorld, names: readonly DiskName[]):
 }
 
 /**
- * Takes apart what is made of the disks and wipes them, if they hold what was approved and nothing forbids it. It stops at the first
- * command that fails; what the disks hold then is in the answer. Fault `node/unread`.
+ * Removes the devices built on the disks and wipes them, if their contents were approved and nothing prevents it. Stops
+ * at the first failed command; the response shows what remains. Fault `node/unread`.
  */
 export async function emptyDisks(
   world: NodeWorld,
@@ -34,13 +34,13 @@ export async function emptyDisks(
   if (verdict.kind === 'refused' || before.obstacles.length > 0) return before;
   const marks = before.disks.flatMap((disk) => disk.marks);
   const surprise = marks.find((mark) => !approved.includes(mark));
-  if (surprise !== undefined) return { ...before, obstacles: [`nobody has approved the loss of ${surprise}`] };
+  if (surprise !== undefined) return { ...before, obstacles: [`wiping ${surprise} was not approved`] };
 
   const failures: string[] = [];
   for (const [program, ...args] of verdict.commands) {
     const { exitCode, errors } = await world.run(program, args, seconds(60));
     if (exitCode === 0) continue;
-    failures.push(`${program} ${args.join(' ')}: ${errors.trim() || 'did not end within a minute'}`);
+    failures.push(`${program} ${args.join(' ')}: ${errors.trim() || 'timed out after 1 minute'}`);
     break;
   }
   const { disks, obstacles } = await lookAtDisks(world, names);

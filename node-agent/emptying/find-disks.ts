@@ -6,7 +6,7 @@ export interface FoundDisk {
   readonly disk: BlockDevice;
 }
 
-/** Exactly one disk for each name, or why not, in sentences. */
+/** Resolves each name to exactly one disk. `problems` describes the names that do not resolve. */
 export function findDisks(
   names: readonly DiskName[],
   disks: readonly BlockDevice[],
@@ -16,9 +16,9 @@ export function findDisks(
   for (const name of names) {
     const fitting = disks.filter((disk) => ('serial' in name ? disk.serial === name.serial : disk.wwid === name.wwid));
     const [disk, other] = fitting;
-    if (disk === undefined) problems.push(`no disk here has the ${renderName(name)}`);
+    if (disk === undefined) problems.push(`no disk on this node has the ${renderName(name)}`);
     else if (other !== undefined) problems.push(`${disk.path} and ${other.path} both have the ${renderName(name)}`);
-    else if (found.some((one) => one.disk === disk)) problems.push(`${disk.path} is named twice`);
+    else if (found.some((one) => one.disk === disk)) problems.push(`${disk.path} is selected twice`);
     else found.push({ name, disk });
   }
   return { found, problems };

@@ -39,32 +39,27 @@ describe('judgeEmptying', () => {
     ...{ connections: {}, volumes: [] },
   };
   it.each<[string, NodeReading, ReadDisk, RegExp]>([
-    ['is a half of an array', reading([a, b]), read(a), /^md0 lies on \/dev\/sdb, too/],
+    ['is a member of an array', reading([a, b]), read(a), /^md0 also uses \/dev\/sdb/],
     [
-      'has a part of a volume group that nobody has activated',
+      'belongs to an inactive volume group on several disks',
       reading([sole, other], { physical: [member('/dev/sda'), member('/dev/sdb')] }),
       read(sole),
-      /^the volume group old lies on \/dev\/sdb, too/,
+      /^volume group old also uses \/dev\/sdb/,
     ],
-    [
-      'holds swapped memory',
-      reading([sole], { swaps: ['/dev/sda'] }),
-      read(sole, ['sda']),
-      /in use for swapped memory$/,
-    ],
-    // As a real kernel shows it.
+    ['is used as swap', reading([sole], { swaps: ['/dev/sda'] }), read(sole, ['sda']), /in use as swap$/],
+    // The device tree as a real kernel reports it.
     [
       'is replicated by DRBD',
       reading([replicated], { replicas: [replica] }),
       read(replicated),
-      /^sda is used by drbd1, a copy of r0$/,
+      /^sda is used by drbd1, a replica of r0$/,
     ],
-    ['is one of several ways to a disk', reading([path]), read(path), /^sda is used by dm-0 \(mpath\)$/],
+    ['is one path of a multipath device', reading([path]), read(path), /^sda is used by dm-0 \(mpath\)$/],
   ])('refuses a disk that %s', (_what, of, disk, reason) => {
     expect(judgeEmptying(of, [disk])).toEqual({ kind: 'refused', obstacles: [expect.stringMatching(reason)] });
   });
 
-  it('lets volume groups of the same name on other disks alone', () => {
+  it('ignores volume groups of the same name on other disks', () => {
     const physical = [member('/dev/sda'), { ...member('/dev/sdb'), groupId: 'another' }];
     expect(judgeEmptying(reading([sole, other], { physical }), [read(sole)]).kind).toBe('possible');
   });

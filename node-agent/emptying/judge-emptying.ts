@@ -13,8 +13,8 @@ export type EmptyingVerdict =
   | { readonly kind: 'refused'; readonly obstacles: readonly string[] };
 
 /**
- * How these disks are emptied, or what forbids it: somebody uses them now, or what is made of them lies on other disks, too. None of
- * the commands forces anything, so that the kernel has the last word. Pure.
+ * Returns the commands that wipe these disks, or the reasons against it: a disk is in use, or a device on it spans
+ * other disks. No command is forced, so the kernel can still refuse.
  */
 export function judgeEmptying(reading: NodeReading, disks: readonly ReadDisk[]): EmptyingVerdict {
   const obstacles = [
@@ -31,7 +31,7 @@ export function judgeEmptying(reading: NodeReading, disks: readonly ReadDisk[]):
   const isFirst = ({ name }: BlockDevice, at: number) => parts.findIndex(({ device }) => device.name === name) === at;
   const commands = parts
     .filter(({ device }, at) => isFirst(device, at))
-    // What is made of several disks goes before the first of them is wiped.
+    // Devices that span several disks are removed before any of those disks is wiped.
     .toSorted((one, other) => Number(isOnDisk(one.device)) - Number(isOnDisk(other.device)))
     .flatMap(({ device, disk }) => [commandFor(device, disk)].filter((command) => command !== undefined));
   return { kind: 'possible', commands };
@@ -39,11 +39,14 @@ export function judgeEmptying(reading: NodeReading, disks: readonly ReadDisk[]):
 
 const isOnDisk = ({ type }: BlockDevice) => type === 'disk' || type === 'part';
 
-/** `undefined` for what is not ours to end: DRBD's devices call themselves disks, and whoever wipes one wipes it on all nodes. */
+/**
+ * The command that removes a device; `undefined` if it must not be touched. DRBD devices have the type `disk`, and
+ * wiping one would wipe it on all nodes.
+ */
 function commandFor({ name, type, path, mapped }: BlockDevice, disk: BlockDevice): Command | undefined {
   if (name === disk.name || type === 'part') return ['wipefs', '--all', path];
   if (type.startsWith('raid') || type === 'linear') return ['mdadm', '--stop', path];
-  // Nobody answers udev's cookies in a container.
+  // In a container there is no udev to acknowledge the sync cookies.
   if (mapped !== undefined && type !== 'mpath') return ['dmsetup', 'remove', '--noudevsync', mapped];
   return undefined;
 }
@@ -52,16 +55,16 @@ function whoUses({ mounts, swaps }: NodeReading, disk: BlockDevice, name: string
   const device = takenApart(disk).find((one) => one.name === name);
   const place = mounts.get(device?.number ?? '');
   const isSwap = swaps.includes(device?.path ?? '');
-  const what = place === undefined ? (isSwap ? ' for swapped memory' : '') : `, mounted at ${place}`;
+  const what = place === undefined ? (isSwap ? ' as swap' : '') : `, mounted at ${place}`;
   return `${device?.mapped ?? name} is in use${what}`;
 }
 
 function ownerOf({ replicas }: NodeReading, { name, type }: BlockDevice): string {
   const replica = replicas.find(({ minors }) => minors.some((minor) => name === `drbd${minor}`));
-  return replica === undefined ? ` (${type})` : `, a copy of ${replica.resource}`;
+  return replica === undefined ? ` (${type})` : `, a replica of ${replica.resource}`;
 }
 
-/** A volume group or an array over several disks is lost with each of them. */
+/** Finds volume groups and arrays that also use unselected disks. Wiping one member would destroy them. */
 function sharedWithOthers({ disks: all, physical }: NodeReading, disks: readonly ReadDisk[]): readonly string[] {
   const named = new Set(disks.map(({ disk }) => disk.name));
   const others = all.filter(({ name }) => !named.has(name));
@@ -70,10 +73,10 @@ function sharedWithOthers({ disks: all, physical }: NodeReading, disks: readonly
   return others.flatMap((other) => [
     ...takenApart(other)
       .filter(({ name }) => mine.has(name))
-      .map(({ name, mapped = name }) => `${mapped} lies on ${other.path}, too, which is not named`),
+      .map(({ name, mapped = name }) => `${mapped} also uses ${other.path}, which is not selected`),
     ...volumesOn(other, physical)
       .filter(({ groupId }) => groupId !== '' && groups.has(groupId))
-      .map(({ group }) => `the volume group ${group} lies on ${other.path}, too, which is not named`),
+      .map(({ group }) => `volume group ${group} also uses ${other.path}, which is not selected`),
   ]);
 }
 

@@ -3,13 +3,13 @@ import type { NodeWorld } from '../node-world.ts';
 import { zpool } from '../pools/pool-commands.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 
-/** Something that is made of disks, such as `volume group linstor_data`. */
+/** The health of a group of disks, such as `volume group linstor_data`. */
 export interface GroupHealth {
   readonly what: string;
   readonly troubles: readonly string[];
 }
 
-/** How well the volume groups, arrays and ZFS pools of a node are. */
+/** Reports the health of a node's volume groups, arrays and ZFS pools. */
 export async function examineGroups(world: NodeWorld, reading: NodeReading): Promise<readonly GroupHealth[]> {
   const [program, ...args] = zpool('list', '-H', '-o', 'name,health');
   // A node without ZFS prints nothing.
@@ -19,15 +19,15 @@ export async function examineGroups(world: NodeWorld, reading: NodeReading): Pro
   const targets = await world.run('dmsetup', ['status', '--noflush', '--target', 'raid'], seconds(30));
   return [
     ...volumeGroups(reading),
-    ...(isZfsSilent ? [{ what: 'zpool', troubles: ['does not answer'] }] : []),
-    // A letter for each half: `A` is whole, `a` is being filled, `D` is dead.
+    ...(isZfsSilent ? [{ what: 'zpool', troubles: ['is not responding'] }] : []),
+    // One letter per mirror leg: `A` is in sync, `a` is syncing, `D` has failed.
     ...[...targets.output.matchAll(/^(\S+): \d+ \d+ raid \S+ \d+ (\S+)/gm)].map(([, name = '', halves = '']) => ({
       what: `mirror ${name}`,
-      troubles: /^A+$/.test(halves) ? [] : [/^[Aa]+$/.test(halves) ? 'is being filled' : 'has lost a half'],
+      troubles: /^A+$/.test(halves) ? [] : [/^[Aa]+$/.test(halves) ? 'is rebuilding' : 'has a failed mirror leg'],
     })),
     ...[...mdstat.matchAll(/^(md\S+) : (\S+).*\n(.*)/gm)].map(([, name = '', state, disks = '']) => ({
       what: `array ${name}`,
-      troubles: state === 'active' && !/\[U*_[U_]*\]/.test(disks) ? [] : ['lacks a disk'],
+      troubles: state === 'active' && !/\[U*_[U_]*\]/.test(disks) ? [] : ['is missing a disk'],
     })),
     ...[...output.matchAll(/^(\S+)\t(\S+)$/gm)].map(([, name = '', health = '']) => ({
       what: `zpool ${name}`,
@@ -45,12 +45,12 @@ const volumeGroups = ({ physical, logical }: NodeReading): readonly GroupHealth[
   ].map(([group, members]) => ({
     what: `volume group ${group}`,
     troubles: [
-      ...(members.some(({ isMissing }) => isMissing) ? ['lacks a disk'] : []),
+      ...(members.some(({ isMissing }) => isMissing) ? ['is missing a disk'] : []),
       ...logical
         .filter(({ groupId }) => members.some((member) => member.groupId === groupId))
         .flatMap(({ name, usedPercent = 0, metadataPercent }) =>
           metadataPercent !== undefined && Math.max(usedPercent, metadataPercent) > 90
-            ? [`${name} has used ${usedPercent}% of its room and ${metadataPercent}% of its metadata`]
+            ? [`${name} has used ${usedPercent}% of its data space and ${metadataPercent}% of its metadata space`]
             : [],
         ),
     ],

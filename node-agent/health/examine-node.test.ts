@@ -8,7 +8,7 @@ import { examineNode } from './examine-node.ts';
 import { parseSmart } from './parse-smart.ts';
 
 describe('examineNode', () => {
-  it('tells the serial number and temperature of each disk, and the errors of all memory', async () => {
+  it('reports the serial and temperature of each disk and the total memory errors', async () => {
     const node = new RecordedNode();
     const counts = { ce_count: '3\n', ue_count: '0\n' };
     node.files = Object.fromEntries(
@@ -29,18 +29,18 @@ describe('examineNode', () => {
 
 it.each([
   ['active raid1 sdb[1] sda[0]', ' [2/2] [UU]', []],
-  ['active raid5 sdc[2] sdb[1](F) sda[0]', ' [3/2] [U_U]', ['lacks a disk']],
-  ['inactive sda[0](S)', '', ['lacks a disk']],
-])('says of an array that is %s%s: %j', async (state, disks, troubles) => {
+  ['active raid5 sdc[2] sdb[1](F) sda[0]', ' [3/2] [U_U]', ['is missing a disk']],
+  ['inactive sda[0](S)', '', ['is missing a disk']],
+])('reports the array %s%s with problems %j', async (state, disks, troubles) => {
   const node = new RecordedNode();
   node.files = { '/proc/mdstat': `md0 : ${state}\n      130048 blocks super 1.2${disks}\n` };
   expect((await examineNode(node)).groups).toContainEqual({ what: 'array md0', troubles });
 });
 
 it.each([
-  [undefined, [{ what: 'zpool', troubles: ['does not answer'] }]],
+  [undefined, [{ what: 'zpool', troubles: ['is not responding'] }]],
   [127, []],
-])('tells a ZFS that hangs from one that is not there (exit code %s)', async (exitCode, groups) => {
+])('distinguishes a hung ZFS from an absent one (exit code %s)', async (exitCode, groups) => {
   const world = { ...nodePrograms([]), run: async () => ({ exitCode, output: '', errors: '' }) };
   const withModule = { ...world, readText: async () => (exitCode === undefined ? 'live' : undefined) };
   expect(await examineGroups(withModule, { physical: [], logical: [] } as never)).toEqual(groups);
@@ -51,28 +51,28 @@ describe('parseSmart', () => {
     parseSmart('/dev/x', JSON.stringify({ ...(JSON.parse(nodeAnswer('smartctl /dev/nvme0n1')) as object), ...change }));
 
   it.each<[object, string]>([
-    [{ smart_status: { passed: false } }, 'says that it is failing'],
-    [{ nvme_smart_health_information_log: { media_errors: 2 } }, 'has lost data 2 times'],
-    [{ nvme_smart_health_information_log: { percentage_used: 97 } }, 'has used 97 % of what it is made for'],
-    [{ ata_smart_attributes: { table: [{ id: 197, raw: { value: 8 } }] } }, 'cannot read 8 sectors'],
+    [{ smart_status: { passed: false } }, 'fails its SMART health check'],
+    [{ nvme_smart_health_information_log: { media_errors: 2 } }, 'has 2 media errors'],
+    [{ nvme_smart_health_information_log: { percentage_used: 97 } }, 'has used 97% of its rated endurance'],
+    [{ ata_smart_attributes: { table: [{ id: 197, raw: { value: 8 } }] } }, 'has 8 pending sectors'],
     [{ scsi_grown_defect_list: 5 }, 'has 5 grown defects'],
   ])('hears %j', (change, trouble) => {
     expect(sick(change).troubles).toEqual([trouble]);
   });
 
-  it('does not call a disk well that does not answer', () => {
-    expect(parseSmart('/dev/x', '').troubles).toEqual(['does not answer']);
+  it('reports an unresponsive disk as a problem', () => {
+    expect(parseSmart('/dev/x', '').troubles).toEqual(['is not responding']);
   });
 });
 
 describe('parseDrbdEvents', () => {
-  it('reads DRBD 8.4 and 9 alike, in the words that the gate judges', () => {
+  it('parses DRBD 8.4 and 9 output into the states that the gate evaluates', () => {
     const [source, target] = parseDrbdEvents(nodeAnswer('drbdsetup 8.4'), 'n1');
     expect(source).toMatchObject({ resource: 'h0', minors: [1], connections: { peer: 'Connected' } });
     expect(target?.volumes).toEqual([{ number: 0, diskState: 'Inconsistent', replication: { peer: 'SyncTarget' } }]);
     const [first] = parseDrbdEvents(nodeAnswer('drbdsetup 9.3'), 'n1');
     expect(first).toMatchObject({ minors: [100], connections: { n2: 'Connected', n3: 'Connected' } });
     const online = [{ name: 'n1', connection: 'ONLINE', flags: [] }];
-    expect(resourceTroubles(first === undefined ? [] : [first], online)).toEqual(['the copy on n1 is Inconsistent']);
+    expect(resourceTroubles(first === undefined ? [] : [first], online)).toEqual(['the replica on n1 is Inconsistent']);
   });
 });

@@ -6,18 +6,18 @@ import { readNode } from '../reading/read-node.ts';
 import { examineGroups, type GroupHealth } from './examine-groups.ts';
 import { type DiskHealth, parseSmart } from './parse-smart.ts';
 
-/** What Talos has no call for. */
+/** Hardware and storage health that the Talos API does not expose. */
 export interface NodeHealth {
   readonly disks: readonly (DiskHealth & { readonly wwid?: string })[];
-  /** Errors since the machine was started; absent where nobody counts them. */
+  /** Error counts since boot. Absent if the kernel has no EDAC counters. */
   readonly memory?: { readonly corrected: number; readonly uncorrected: number };
-  /** Thin pools of LVM: what is full stops whoever writes. */
+  /** LVM thin pools. A full pool blocks all writes. */
   readonly thinPools: readonly LogicalVolume[];
   readonly groups: readonly GroupHealth[];
   readonly replicas: readonly Replica[];
 }
 
-/** How well the parts of a node are. Fault `node/unread`. */
+/** Reports the health of a node's disks, memory and pools. Fault `node/unread`. */
 export async function examineNode(world: NodeWorld): Promise<NodeHealth> {
   const reading = await readNode(world);
   const { disks, logical, replicas } = reading;
@@ -36,7 +36,7 @@ export async function examineNode(world: NodeWorld): Promise<NodeHealth> {
   };
 }
 
-/** The kernel counts them for each memory controller. */
+/** Sums the EDAC error counts of all memory controllers. */
 async function readMemoryErrors(world: NodeWorld): Promise<NodeHealth['memory']> {
   const total = { corrected: 0, uncorrected: 0 };
   for (let controller = 0; ; controller++) {

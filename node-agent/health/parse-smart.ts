@@ -1,13 +1,14 @@
 import { z } from 'zod';
+import { plural } from '../../core/values/plural.ts';
 
-/** How well a disk is, as it says itself. */
+/** The health of a disk according to SMART. */
 export interface DiskHealth {
   readonly path: string;
-  /** Talos does not tell it of SATA and SAS disks. */
+  /** Talos does not report the serial of SATA and SAS disks. */
   readonly serial?: string;
   readonly model?: string;
   readonly temperatureCelsius?: number;
-  /** What a disk says before it dies; none when all is well. */
+  /** Signs of imminent failure. Empty for a healthy disk. */
   readonly troubles: readonly string[];
 }
 
@@ -35,16 +36,22 @@ const answer = z.object({
 });
 type Smart = z.infer<typeof answer>;
 
-/** One row a sign. What a disk of another kind counts is 0 here. */
+/** One row per failure indicator. Counters that do not apply to a type of disk read as 0. */
 const signs: readonly (readonly [sign: (said: Smart) => number, says: (value: number) => string])[] = [
-  [({ smart_status: status }) => Number(status?.passed === false), () => 'says that it is failing'],
-  [(said) => said.nvme_smart_health_information_log?.critical_warning ?? 0, (bits) => `gives the warning ${bits}`],
-  [(said) => said.nvme_smart_health_information_log?.media_errors ?? 0, (errors) => `has lost data ${errors} times`],
-  [wornOut, (percent) => `has used ${percent} % of what it is made for`],
-  [attribute(5), (sectors) => `has replaced ${sectors} sectors`],
-  [attribute(197), (sectors) => `cannot read ${sectors} sectors`],
-  [attribute(198), (sectors) => `has given up ${sectors} sectors`],
-  [({ scsi_grown_defect_list: defects }) => defects, (defects) => `has ${defects} grown defects`],
+  [({ smart_status: status }) => Number(status?.passed === false), () => 'fails its SMART health check'],
+  [
+    (said) => said.nvme_smart_health_information_log?.critical_warning ?? 0,
+    (bits) => `reports NVMe critical warning ${bits}`,
+  ],
+  [
+    (said) => said.nvme_smart_health_information_log?.media_errors ?? 0,
+    (errors) => `has ${plural(errors, 'media error')}`,
+  ],
+  [wornOut, (percent) => `has used ${percent}% of its rated endurance`],
+  [attribute(5), (sectors) => `has ${plural(sectors, 'reallocated sector')}`],
+  [attribute(197), (sectors) => `has ${plural(sectors, 'pending sector')}`],
+  [attribute(198), (sectors) => `has ${plural(sectors, 'uncorrectable sector')}`],
+  [({ scsi_grown_defect_list: defects }) => defects, (defects) => `has ${plural(defects, 'grown defect')}`],
 ];
 
 function wornOut({ nvme_smart_health_information_log: log }: Smart): number {
@@ -56,7 +63,7 @@ function attribute(wanted: number): (said: Smart) => number {
   return ({ ata_smart_attributes: all }) => all?.table.find(({ id }) => id === wanted)?.raw.value ?? 0;
 }
 
-/** What `smartctl --json --all` says of a disk; one that does not answer has a trouble, too. */
+/** Parses the output of `smartctl --json --all`. An unresponsive disk is reported as a problem. */
 export function parseSmart(path: string, output: string): DiskHealth {
   const said = answer.parse(output.trim() === '' ? {} : JSON.parse(output));
   const { serial_number: serial, temperature, model_name: model = said.scsi_model_name } = said;
@@ -65,8 +72,8 @@ export function parseSmart(path: string, output: string): DiskHealth {
     path,
     ...(serial === undefined ? {} : { serial }),
     ...(model === undefined ? {} : { model }),
-    // A disk without a thermometer says 0.
+    // A disk without a temperature sensor reports 0.
     ...(temperature === undefined || temperature.current === 0 ? {} : { temperatureCelsius: temperature.current }),
-    troubles: model === undefined && serial === undefined ? ['does not answer'] : troubles,
+    troubles: model === undefined && serial === undefined ? ['is not responding'] : troubles,
   };
 }

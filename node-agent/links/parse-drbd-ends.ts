@@ -1,10 +1,10 @@
 import type { DrbdEnd } from '../../core/node-agent/drbd-ends.ts';
 import { groupDrbdEvents, textOf } from '../reading/parse-drbd-events.ts';
 
-/** DRBD 8.4 leaves out the name of its one peer while it stands alone. */
+/** DRBD 8.4 omits the name of its only peer while it is StandAlone. */
 const peerOf = (facts: ReadonlyMap<string, string>) => facts.get('conn-name') ?? 'peer';
 
-/** Of what `drbdsetup events2 --now --statistics` prints. */
+/** Parses the output of `drbdsetup events2 --now --statistics`. */
 export const parseDrbdEnds = (output: string): readonly DrbdEnd[] =>
   groupDrbdEvents(output).map(({ resource, of }) => ({
     resource,

@@ -8,7 +8,7 @@ import { comparePool } from './compare-pool.ts';
 const pool = { kind: 'lvm-thin', group: 'linstor_data', volume: 'data' } as const;
 const named = (...serials: readonly string[]) => serials.map((serial) => ({ serial }));
 
-/** A node with these disks of 1 TB, `A` with the pool. `commands`: what was run where LINSTOR's satellite lives. */
+/** A node with 1 TB disks and the pool on `A`. `commands` records what ran in the LINSTOR satellite's namespace. */
 function node(change: Partial<NodeWorld> = {}) {
   const disks = ['A', 'B', 'C'].map((serial, at) => {
     const place = { name: `nvme${at}n1`, path: `/dev/nvme${at}n1`, serial };
@@ -32,7 +32,7 @@ function node(change: Partial<NodeWorld> = {}) {
 }
 
 describe('arrangePool', () => {
-  it('moves what is on a disk to its successor before the pool gives it back', async () => {
+  it('moves data to the replacement disk before removing the old one', async () => {
     const { world, commands } = node();
     expect(await comparePool(world, pool, named('B'))).toMatchObject({
       taken: [{ serial: 'B' }],
@@ -50,9 +50,9 @@ describe('arrangePool', () => {
   });
 
   it.each<[string, readonly string[], RegExp]>([
-    ['gives nothing back without a successor', [], /a pool needs a disk/],
-    ['takes no disk that holds something', ['A', 'C'], /nvme2n1 is not empty/],
-    ['takes no disk that nobody finds', ['A', 'D'], /no disk here has the serial D/],
+    ['removes no disk without a replacement', [], /a pool needs at least one disk/],
+    ['does not add a non-empty disk', ['A', 'C'], /nvme2n1 is not empty/],
+    ['does not add a disk that is not found', ['A', 'D'], /no disk on this node has the serial D/],
   ])('%s', async (_what, serials, reason) => {
     const { world, disks, commands } = node();
     const last = disks.at(-1);
@@ -61,13 +61,15 @@ describe('arrangePool', () => {
     expect(commands).toEqual([]);
   });
 
-  it('changes nothing where it cannot keep LINSTOR from changing the same group', async () => {
+  it('changes nothing if it cannot share LVM locks with LINSTOR', async () => {
     const { world, commands } = node({ findProcess: async () => undefined });
-    expect((await arrangePool(world, pool, named('A', 'B'))).obstacles).toEqual(['no satellite of LINSTOR runs here']);
+    expect((await arrangePool(world, pool, named('A', 'B'))).obstacles).toEqual([
+      'no LINSTOR satellite is running on this node',
+    ]);
     expect(commands).toEqual([]);
   });
 
-  it('stops at the first command that fails, says what is still to do, and goes on with that', async () => {
+  it('stops at the first failed command, reports the remaining work and resumes it', async () => {
     const { world, commands } = node();
     const run: NodeWorld['run'] = async (program, args, within) =>
       args.includes('pvmove') ? { exitCode: 5, output: '', errors: 'Read error' } : world.run(program, args, within);

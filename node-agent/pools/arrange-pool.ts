@@ -7,18 +7,18 @@ import { comparePool } from './compare-pool.ts';
 import { fillsItsGroup } from './judge-arrangement.ts';
 import { beside } from './pool-commands.ts';
 
-/** What a large disk takes to be copied while others use it, and more. */
+/** Generous enough to move the data of a large disk that is under load. */
 const moving: Millis = minutes(3 * 24 * 60);
 
 /**
- * Takes disks into a pool that is in use, mends its mirror, moves what lies on other disks to those that stay, and gives these back.
- * What was begun and broken off goes on. Fault `node/unread`.
+ * Changes a pool online: adds disks, repairs its mirror, moves data off the disks that are no longer selected and
+ * removes them. Resumes an interrupted change. Fault `node/unread`.
  */
 export async function arrangePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
   if (pool.kind === 'zfs') return arrangeZpool(world, pool, names);
   const before = await comparePool(world, pool, names);
   if (before.obstacles.length > 0) return before;
-  // LVM keeps others out by files, which the container of who makes the volumes has for itself: both have to use the same.
+  // LVM locks with files that are private to the provisioner's container, so the commands run in its mount namespace.
   const { word, absent } = pool.isLocal ? keepers.openebs : keepers.linstor;
   const keeper = await world.findProcess(word);
   if (keeper === undefined) return { ...before, obstacles: [absent] };
@@ -27,7 +27,7 @@ export async function arrangePool(world: NodeWorld, pool: NodePool, names: reado
     const { exitCode, errors } = await world.run(program, args, moving);
     if (exitCode === 0 || isNothingToDo(errors)) continue;
     const after = await comparePool(world, pool, names);
-    return { ...after, obstacles: [`${command.join(' ')}: ${errors.trim() || 'was ended'}`, ...after.obstacles] };
+    return { ...after, obstacles: [`${command.join(' ')}: ${errors.trim() || 'was terminated'}`, ...after.obstacles] };
   }
   return comparePool(world, pool, names);
 }
@@ -37,7 +37,7 @@ function commandsFor(pool: NodePool, { taken, given, degraded }: PoolAnswer): re
   return [
     ...(taken.length === 0 ? [] : [['vgextend', group, ...taken.map(({ path }) => path)]]),
     ...(degraded ?? []).map((part) => ['lvconvert', '--yes', '--repair', `${group}/${part}`]),
-    // Without force it refuses while anything still lies on the disk that is gone.
+    // Without --force, this refuses while any volume still has extents on the missing disk.
     ...(degraded === undefined ? [] : [['vgreduce', '--removemissing', group]]),
     ...given.flatMap(({ path }) => [
       ['pvmove', path],
@@ -48,5 +48,5 @@ function commandsFor(pool: NodePool, { taken, given, degraded }: PoolAnswer): re
   ];
 }
 
-/** LVM calls it an error when a disk has nothing to move, or a volume has its size already. */
+/** LVM exits with an error when a disk has nothing to move or a volume already has the requested size. */
 const isNothingToDo = (errors: string) => /No data to move for|matches existing size|No size change/.test(errors);

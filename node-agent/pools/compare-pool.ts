@@ -7,7 +7,7 @@ import { judgeArrangement, poolDiskOf } from './judge-arrangement.ts';
 import { readLayout } from './read-layout.ts';
 import { whyNotEmpty } from './why-not-empty.ts';
 
-/** How the disks of a pool differ from those that it is to have. Writes nothing. Fault `node/unread`. */
+/** Compares the disks of a pool with the desired ones. Read-only. Fault `node/unread`. */
 export async function comparePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
   if (pool.kind === 'zfs') return (await compareZpool(world, pool, names)).answer;
   const reading = await readNode(world);

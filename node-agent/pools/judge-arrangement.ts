@@ -2,17 +2,17 @@ import type { NodePool, PoolDisk } from '../../core/node-agent/protocol.ts';
 import { type BlockDevice, takenApart } from '../reading/block-device.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 
-/** What makes a volume group lie on exactly the disks that it is to have; nothing when it does. */
+/** The disks that a volume group must add (`taken`) and remove (`given`) to use exactly the desired ones. */
 export interface Arrangement {
   readonly taken: readonly BlockDevice[];
   readonly given: readonly BlockDevice[];
   readonly hasLostDisk: boolean;
-  /** A disk is in the group, and its thin pool has none of that room. */
+  /** A disk is in the volume group, but the thin pool has not been extended onto it. */
   readonly hasIdleDisk: boolean;
   readonly obstacles: readonly string[];
 }
 
-/** `wanted` are the disks that the group is to have; whether they are empty is not looked at. Pure. */
+/** Compares a volume group with the `wanted` disks. Does not check whether they are empty. */
 export function judgeArrangement(
   { disks, physical }: Pick<NodeReading, 'disks' | 'physical'>,
   pool: NodePool,
@@ -32,23 +32,25 @@ export function judgeArrangement(
     ...{ taken, given, hasLostDisk },
     hasIdleDisk: fillsItsGroup(pool) && members.some(({ isUnused }) => isUnused),
     obstacles: [
-      ...(members.length === 0 ? [`there is no volume group ${group}`] : []),
-      // What was on it is lost here, and LVM changes nothing in such a group.
-      ...(hasLostDisk && !mirror ? [`a disk of ${group} is gone`] : []),
-      ...(hasLostDisk && mirror && given.length > 0 ? [`${group} gives no disk back before its mirror is mended`] : []),
-      ...given.filter((disk) => !isWhole(disk)).map(({ path }) => `${group} has only a part of ${path}`),
-      // A thin pool fills its group, and cannot be made smaller. Where nothing is to be taken a move may be half done: then LVM judges.
+      ...(members.length === 0 ? [`volume group ${group} does not exist`] : []),
+      // Without a mirror the data on that disk is lost, and LVM refuses to change the group.
+      ...(hasLostDisk && !mirror ? [`volume group ${group} is missing a disk`] : []),
+      ...(hasLostDisk && mirror && given.length > 0
+        ? [`cannot remove a disk from ${group} until its mirror is repaired`]
+        : []),
+      ...given.filter((disk) => !isWhole(disk)).map(({ path }) => `${group} uses only part of ${path}`),
+      // A thin pool fills its group and cannot shrink. If no disk is added, a move may be half done, so LVM decides.
       ...(taken.length > 0 && sizeOf(taken) < sizeOf(given)
         ? [
-            `what is on ${given.map(({ path }) => path).join(', ')} has no room elsewhere: the pool needs other disks of that size`,
+            `not enough space to move the data off ${given.map(({ path }) => path).join(', ')}: add disks of at least the same size`,
           ]
         : []),
-      ...(wanted.length === 0 ? ['a pool needs a disk'] : []),
+      ...(wanted.length === 0 ? ['a pool needs at least one disk'] : []),
     ],
   };
 }
 
-/** A mirror finds no room on one larger disk. */
+/** Whether the pool is extended to fill its volume group. A mirror cannot grow onto a single larger disk. */
 export const fillsItsGroup = ({ kind, mirror = false }: NodePool): boolean => kind === 'lvm-thin' && !mirror;
 
 export const poolDiskOf = ({ path, sizeBytes, serial, wwid }: BlockDevice): PoolDisk => ({

@@ -8,8 +8,8 @@ const pool = { kind: 'lvm-thin', group: 'local_data', volume: 'thin' } as const;
 
 it.each([
   ['b', '/dev/b is not empty'],
-  ['c', 'no disk here has the serial c'],
-])('makes no pool of a and %s: %s', async (serial, why) => {
+  ['c', 'no disk on this node has the serial c'],
+])('refuses a pool of disks a and %s: %s', async (serial, why) => {
   const disks = [emptyDisk('a'), emptyDisk('b')];
   disks[1]?.joinZpool('tank', false);
   expect(await makePool(nodePrograms(disks), pool, [{ serial: 'a' }, { serial }])).toEqual({
@@ -19,7 +19,7 @@ it.each([
   expect(disks[0]?.signatures).toEqual([]);
 });
 
-it('does not take what was broken off for the pool', async () => {
+it('does not mistake a partly created pool for a finished one', async () => {
   const world = nodePrograms([emptyDisk('a')]);
   const run: NodeWorld['run'] = async (program, ...rest) =>
     program === 'lvcreate' ? { exitCode: 3, output: '', errors: 'no thin-pool target' } : world.run(program, ...rest);

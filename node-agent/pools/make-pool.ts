@@ -9,7 +9,7 @@ import { poolCommands } from './pool-commands.ts';
 import { readLayout } from './read-layout.ts';
 import { whyNotEmpty } from './why-not-empty.ts';
 
-/** Whether a pool is there as it is asked for, or else what is in the way of making it. Writes nothing. Fault `node/unread`. */
+/** Reports whether the requested pool exists, or what prevents creating it. Read-only. Fault `node/unread`. */
 export async function surveyPool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<SurveyAnswer> {
   const { state, obstacles } = await survey(world, pool, names);
   return { state, obstacles };
@@ -31,13 +31,15 @@ async function survey(
   return { disks, state: isFresh ? 'fresh' : 'used', obstacles: [...problems, ...layout.misfits] };
 }
 
-/** Makes a pool that is not there, of all these disks or of none. It stops at the first command that fails. Fault `node/unread`. */
+/**
+ * Creates a missing pool from all of these disks, or from none. Stops at the first failed command. Fault `node/unread`.
+ */
 export async function makePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<SurveyAnswer> {
   const { state, obstacles, disks } = await survey(world, pool, names);
   if (state !== 'absent' || obstacles.length > 0) return { state, obstacles };
   for (const [program, ...args] of poolCommands(pool, disks)) {
     const { exitCode, errors } = await world.run(program, args, minutes(5));
-    if (exitCode !== 0) return { state, obstacles: [`${program}: ${errors.trim() || 'was ended'}`] };
+    if (exitCode !== 0) return { state, obstacles: [`${program}: ${errors.trim() || 'was terminated'}`] };
   }
   return surveyPool(world, pool, names);
 }

@@ -4,7 +4,7 @@ import type { Command } from '../emptying/judge-emptying.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
 
-/** A command among the files of another process, in whatever container. */
+/** Wraps a command to run in the mount namespace of another process. */
 export const beside = (process: number, command: readonly string[]): Command => [
   'nsenter',
   '--target',
@@ -14,12 +14,15 @@ export const beside = (process: number, command: readonly string[]): Command => 
   ...command,
 ];
 
-/** The tools of ZFS have to fit the module, so those of Talos' extension are taken. */
+/** Runs the `zpool` of the Talos extension, because the ZFS tools must match the kernel module. */
 export const zpool = (...args: string[]): Command => beside(1, ['/usr/local/sbin/zpool', ...args]);
 
 const lvm = (program: string, ...args: string[]): Command => [program, '--config', lvmConfig, ...args];
 
-/** What makes a pool of empty disks. The command that takes the disks is not forced, so that it has the last word. Pure. */
+/**
+ * Returns the commands that create a pool from empty disks. The command that claims the disks is not forced, so it can
+ * still refuse.
+ */
 export function poolCommands(
   { kind, group, volume, mirror }: NodePool,
   disks: readonly Pick<BlockDevice, 'path' | 'sizeBytes'>[],
@@ -27,7 +30,7 @@ export function poolCommands(
   const paths = disks.map(({ path }) => path);
   if (kind === 'zfs') return [zpool('create', '-m', 'none', '-o', 'ashift=12', group, ...vdevsOf(paths, mirror))];
   if (kind === 'lvm') return [lvm('vgcreate', group, ...paths)];
-  // It gets its name last: what was broken off is never taken for the pool.
+  // The group gets its final name last, so an interrupted run is never mistaken for a finished pool.
   const draft = `${group}_draft`;
   const halfBytes = disks.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) / 2;
   const thin = mirror
@@ -37,14 +40,14 @@ export function poolCommands(
 }
 
 function mirroredThinPool(group: string, volume: string, bytes: number): readonly Command[] {
-  // 64 bytes for each chunk of 64 KiB, within what the kernel takes.
+  // 64 bytes of metadata per 64 KiB chunk, within the kernel's limits.
   const metadataMiB = Math.min(Math.max(Math.ceil(bytes / 2 ** 30), 4), 15_000);
   const mirrored = (name: string, ...size: string[]) =>
     lvm('lvcreate', '--yes', '--type', 'raid1', '--mirrors', '1', '--name', name, ...size, group);
   return [
     mirrored('metadata', '--size', `${metadataMiB}m`),
     mirrored(volume, '--extents', '100%FREE'),
-    // A spare would lie on one disk only, and keep the group from letting that one go when it dies.
+    // A metadata spare would be on one disk only and would prevent removing that disk when it fails.
     lvm(
       'lvconvert',
       '--yes',

@@ -4,17 +4,17 @@ import { lvmConfig } from '../reading/parse-lvm.ts';
 import { type NodeReading, say } from '../reading/read-node.ts';
 import { askZpool } from '../zpools/read-zpool.ts';
 
-/** How a pool is built. */
+/** The layout of an existing pool. */
 export interface Layout {
-  /** Where it is not what was asked for. */
+  /** How it differs from the requested layout. */
   readonly misfits: readonly string[];
-  /** Mirrored volumes of LVM of which a half is gone. */
+  /** Mirrored LVM volumes that have lost a leg. */
   readonly degraded: readonly string[];
   /** It is known to have no volumes. */
   readonly isUnused: boolean;
 }
 
-/** `undefined` when the node has no such pool. Fault `node/unread`. */
+/** Reads the layout of a pool; `undefined` if the node has no such pool. Fault `node/unread`. */
 export async function readLayout(
   world: NodeWorld,
   { physical }: Pick<NodeReading, 'physical'>,
@@ -37,7 +37,7 @@ export async function readLayout(
   );
   return {
     misfits: [
-      ...(isThin === (kind === 'lvm-thin') ? [] : [`${group} is not of the kind ${kind}`]),
+      ...(isThin === (kind === 'lvm-thin') ? [] : [`${group} is not of kind ${kind}`]),
       ...mirrorMisfits(pool, mirrors.length === 2),
     ],
     degraded: mirrors.filter(({ health }) => health === 'partial').map(({ name }) => name),
@@ -48,10 +48,10 @@ export async function readLayout(
 async function readZpool(world: NodeWorld, pool: NodePool): Promise<Layout | undefined> {
   if (!(await askZpool(world, 'list', '-H', '-o', 'name')).split('\n').includes(pool.group)) return undefined;
   const status = await askZpool(world, 'status', pool.group);
-  const [, state = 'without a state'] = /^ *state: (\S+)/m.exec(status) ?? [];
+  const [, state = 'in an unknown state'] = /^ *state: (\S+)/m.exec(status) ?? [];
   const misfits = mirrorMisfits(pool, /^\s+mirror-\d/m.test(status));
   return {
-    // One that is degraded can be mended.
+    // A DEGRADED pool is accepted because it can be repaired.
     misfits: ['ONLINE', 'DEGRADED'].includes(state) ? misfits : [`${pool.group} is ${state}`, ...misfits],
     degraded: [],
     isUnused: false,
@@ -59,4 +59,4 @@ async function readZpool(world: NodeWorld, pool: NodePool): Promise<Layout | und
 }
 
 const mirrorMisfits = ({ group, mirror = false }: NodePool, isMirror: boolean) =>
-  mirror === isMirror ? [] : [`${group} was made ${isMirror ? 'with' : 'without'} a mirror`];
+  mirror === isMirror ? [] : [`${group} was created ${isMirror ? 'with' : 'without'} a mirror`];

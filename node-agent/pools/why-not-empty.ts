@@ -2,7 +2,7 @@ import type { NodeWorld } from '../node-world.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import { readDisk } from '../reading/read-node.ts';
 
-/** A sentence for each of these disks that no pool may take. Fault `node/unread`. */
+/** Returns a message for each disk that is not empty and so cannot join a pool. Fault `node/unread`. */
 export async function whyNotEmpty(world: NodeWorld, disks: readonly BlockDevice[]): Promise<readonly string[]> {
   const held: string[] = [];
   for (const disk of disks) {

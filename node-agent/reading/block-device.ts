@@ -1,23 +1,23 @@
-/** A disk, a partition, or what is made of them, as the kernel has it. */
+/** A disk, a partition, or a device built on them, as the kernel reports it. */
 export interface BlockDevice {
   /** Kernel name: `sda1`, `dm-3`. */
   readonly name: string;
   readonly path: string;
-  /** As `lsblk` says: `disk`, `part`, `lvm`, `crypt`, `raid1`, … */
+  /** The `lsblk` type: `disk`, `part`, `lvm`, `crypt`, `raid1`, … */
   readonly type: string;
-  /** What the device mapper calls it: `oldvg-data`. */
+  /** The device mapper name: `oldvg-data`. */
   readonly mapped?: string;
-  /** `8:1` */
+  /** Major and minor number: `8:1`. */
   readonly number: string;
   readonly sizeBytes: number;
   readonly model?: string;
   readonly serial?: string;
   readonly wwid?: string;
-  /** What was made of it. One that is made of several disks stands under each. */
+  /** The devices built on this one. A device that spans several disks is listed under each. */
   readonly users: readonly BlockDevice[];
 }
 
-/** The device and all that is made of it, the last first: in this order they can be taken apart. */
+/** Lists the device and everything built on it, topmost first, which is the order of teardown. */
 export const takenApart = (device: BlockDevice): readonly BlockDevice[] => {
   const all = [...device.users.flatMap(takenApart), device];
   return all.filter(({ name }, at) => all.findIndex((other) => other.name === name) === at);

@@ -1,11 +1,11 @@
 import { type Millis, millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 
-/** Who tells when something on a device was written last, and where in its answer. */
+/** A program that reports when a device was last written, and how to parse its output. */
 interface Witness {
   readonly program: string;
   readonly arguments: readonly string[];
-  /** In the words of the one who reads the plan. */
+  /** The verb shown in the plan. */
   readonly says: string;
   find(output: string): Millis | undefined;
 }
@@ -17,14 +17,14 @@ const latest = (output: string, line: RegExp): Millis | undefined => {
 
 const ext: Witness = {
   ...{ program: 'dumpe2fs', arguments: ['-h'], says: 'written' },
-  // The time zone of the agent is UTC, and the line does not name it.
+  // The line has no time zone; the agent runs in UTC.
   find: (output) => {
     const [, written] = /^Last write time: +(.+)$/m.exec(output) ?? [];
     return written === undefined ? undefined : parseTimestamp(`${written} UTC`);
   },
 };
 
-/** By what lies on the device. Others do not keep the time. */
+/** Probes by signature type. Other formats do not record a time. */
 export const witnesses: Readonly<Record<string, Witness>> = {
   ...{ ext2: ext, ext3: ext, ext4: ext },
   linux_raid_member: {
@@ -33,7 +33,7 @@ export const witnesses: Readonly<Record<string, Witness>> = {
   },
   LVM2_member: {
     ...{ program: 'pvck', arguments: ['--dump', 'metadata'], says: 'changed' },
-    // Of this text, which is written anew with each change, and of each volume.
+    // Matches the creation time of each volume and of the metadata itself, which is rewritten on every change.
     find: (output) => latest(output, /^creation_time = (\d+)/gm),
   },
 };

@@ -1,11 +1,11 @@
 import type { Replica } from '../../core/storage/replica.ts';
 
-/** `drbdsetup` with these prints what `parseDrbdEvents` reads, whatever DRBD's version: 8.4 has no JSON. */
+/** The `drbdsetup` arguments for `parseDrbdEvents`. They work with every DRBD version; 8.4 has no JSON output. */
 export const drbdEventsArguments = ['events2', '--now', 'all'];
 
 type Facts = ReadonlyMap<string, string>;
 
-/** Lines of the form `exists KIND key:value …`, by resource and then by kind. */
+/** Groups lines of the form `exists KIND key:value …` by resource and then by kind. */
 export function groupDrbdEvents(
   output: string,
 ): readonly { readonly resource: string; readonly of: (kind: string) => readonly Facts[] }[] {
@@ -24,7 +24,7 @@ export function groupDrbdEvents(
 
 export const textOf = (facts: Facts | undefined, key: string): string => facts?.get(key) ?? 'unknown';
 
-/** What DRBD on this node says of its resources and their peers now. */
+/** Parses the current state of this node's DRBD resources and their peers. */
 export function parseDrbdEvents(output: string, node: string): readonly Replica[] {
   return groupDrbdEvents(output).map(({ resource, of }) => {
     const devices = of('device');

@@ -3,7 +3,7 @@ import type { BlockDevice } from './block-device.ts';
 
 const columns = 'NAME,KNAME,PATH,MAJ:MIN,TYPE,SIZE,MODEL,SERIAL,WWN';
 
-/** `lsblk` with these gives what `parseLsblk` reads. */
+/** The `lsblk` arguments for `parseLsblk`. */
 export const lsblkArguments = ['--json', '--bytes', '--output', columns];
 
 const text = z.string().nullish();
@@ -23,7 +23,7 @@ const entry = z.object({
   },
 });
 
-/** Every disk with what is made of it. Throws when it is something else. */
+/** Parses every disk with the devices built on it. Throws on any other output. */
 export const parseLsblk = (output: string): readonly BlockDevice[] =>
   z
     .object({ blockdevices: z.array(entry) })
@@ -43,5 +43,5 @@ function deviceOf(said: z.infer<typeof entry>): BlockDevice {
   };
 }
 
-/** Talos and the kernel write `naa.5000c5…` for what udev writes `0x5000c5…`. */
+/** Converts udev's `0x5000c5…` to `naa.5000c5…`, the form that Talos and the kernel use. */
 const wwidOf = (wwn: string | null | undefined) => wwn?.replace(/^0x/, 'naa.');

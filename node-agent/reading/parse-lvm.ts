@@ -1,14 +1,14 @@
 import { z } from 'zod';
 
-/** A part of a volume group on one disk or partition. */
+/** An LVM physical volume: a disk or partition. */
 export interface PhysicalVolume {
   readonly path: string;
-  /** Empty for one that is in no group. */
+  /** Empty if it is in no volume group. */
   readonly group: string;
   readonly groupId: string;
-  /** LVM remembers it, and does not find it. */
+  /** Listed in the LVM metadata, but the device was not found. */
   readonly isMissing: boolean;
-  /** No volume lies on it. */
+  /** No extents are allocated on it. */
   readonly isUnused?: boolean;
 }
 
@@ -16,14 +16,16 @@ export interface LogicalVolume {
   readonly name: string;
   readonly groupId: string;
   readonly sizeBytes: number;
-  /** Of a thin pool. What is full stops whoever writes. */
+  /** Thin pools only. A full pool blocks all writes. */
   readonly usedPercent?: number;
   readonly metadataPercent?: number;
-  /** Such as `out_of_data`; empty when all is well. */
+  /** For example `out_of_data`. Empty when healthy. */
   readonly health: string;
 }
 
-/** The device mapper's own things and DRBD's replicas hold volume groups of others: of virtual machines, say. */
+/**
+ * Filters out DRBD devices and ZFS volumes, which may contain foreign volume groups, such as those of virtual machines.
+ */
 export const lvmConfig =
   'devices { use_devicesfile=0 global_filter=["r|^/dev/drbd.*|","r|^/dev/zd.*|"] } backup { backup=0 archive=0 } activation { monitoring=0 }';
 
@@ -49,10 +51,10 @@ const logical = z.object({
   lv_health_status: z.string(),
 });
 
-/** What `pvs` with these arguments says; every value of it is a string. */
+/** Parses the output of `pvs` with `pvsArguments`. Every value in it is a string. */
 export const parsePvs = (output: string): readonly PhysicalVolume[] =>
   rowsOf(output, 'pv', volume)
-    // With --all it lists disks, too, that LVM has never seen.
+    // With --all, pvs also lists disks that are not physical volumes.
     .filter(({ pv_uuid: id }) => id !== '')
     .map((row) => ({
       ...{ path: row.pv_name, group: row.vg_name, groupId: row.vg_uuid },

@@ -1,11 +1,11 @@
-/** Where each device is mounted, by its number (`8:1`), as `/proc/PID/mountinfo` says. */
+/** Parses `/proc/PID/mountinfo` into mount points by device number (`8:1`). */
 export function parseMounts(mountinfo: string): ReadonlyMap<string, string> {
   const lines = mountinfo.split('\n').map((line) => line.split(' '));
-  // The first mount of a device is the one that an operator knows; those of containers come after it.
+  // Keep the first mount of each device, which the operator will recognize. Container mounts come later.
   return new Map(lines.toReversed().flatMap(([, , number, , place]) => (number && place ? [[number, place]] : [])));
 }
 
-/** Paths of the devices and files that hold swapped memory, as `/proc/swaps` says. */
+/** Parses `/proc/swaps` into the paths of swap devices and files. */
 export const parseSwaps = (text: string): readonly string[] =>
   text
     .split('\n')

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-/** Something on a disk or partition that a program would recognise. One disk may have several, of several owners. */
+/** A file system, RAID or partition table signature. One disk may have several, from different owners. */
 export interface Signature {
-  /** `sda1`, or what the device mapper calls it. */
+  /** The device: `sda1`, or its device mapper name. */
   readonly on: string;
   /** `ext4`, `LVM2_member`, `gpt`, … */
   readonly type: string;
@@ -16,7 +16,7 @@ const answer = z.object({
   signatures: z.array(z.object({ type: z.string(), offset: z.string(), uuid: text, label: text })),
 });
 
-/** What `wipefs --json --no-act` says of one device; some versions say nothing at all when there is nothing. */
+/** Parses `wipefs --json --no-act` for one device. Some versions print nothing for an empty device. */
 export function parseSignatures(output: string, on: string): readonly Signature[] {
   if (output.trim() === '') return [];
   return answer.parse(JSON.parse(output)).signatures.map(({ type, offset, uuid, label }) => ({
@@ -26,6 +26,6 @@ export function parseSignatures(output: string, on: string): readonly Signature[
   }));
 }
 
-/** The pools of ZFS that a disk with these signatures is a part of. */
+/** Lists the ZFS pools that a disk with these signatures belongs to. */
 export const zpoolsOf = (signatures: readonly Signature[]): readonly string[] =>
   signatures.flatMap(({ type, label }) => (type === 'zfs_member' && label !== undefined ? [label] : []));

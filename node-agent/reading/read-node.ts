@@ -18,44 +18,46 @@ import {
 import { parseMounts, parseSwaps } from './parse-mounts.ts';
 import { parseSignatures, type Signature } from './parse-signatures.ts';
 
-/** What a node says of its disks in one look. */
+/** One reading of a node's block devices, LVM and DRBD state. */
 export interface NodeReading {
   readonly disks: readonly BlockDevice[];
   readonly physical: readonly PhysicalVolume[];
   readonly logical: readonly LogicalVolume[];
   readonly replicas: readonly Replica[];
-  /** By the number of the device. */
+  /** Mount points by device number. */
   readonly mounts: ReadonlyMap<string, string>;
   readonly swaps: readonly string[];
 }
 
-/** What only a look at one disk tells. */
+/** The details that require probing an individual disk. */
 export interface DiskReading {
-  /** On it, on its partitions, and on what is made of them. */
+  /** The signatures on the disk, its partitions and the devices built on them. */
   readonly signatures: readonly Signature[];
-  /** When something on it was written or changed last, as far as what is on it keeps the time. */
+  /** The latest write or change, if the contents record a time. */
   readonly lastUse?: { readonly at: Millis; readonly says: string };
-  /** Kernel names of devices that somebody has claimed, and that are no part of another one. */
+  /** Kernel names of the topmost devices that have an exclusive holder. */
   readonly busy: readonly string[];
 }
 
-/** A disk that has died lets whoever reads it wait for minutes. */
+/** Reads from a failed disk can block for minutes. */
 const patience: Millis = minutes(2);
 
 const unread = defineFault<{ program: string; why: string }>('node/unread', {
   kind: 'environment',
-  title: ({ program, why }) => `${program} does not say what is on the disks: ${why}`,
+  title: ({ program, why }) => `${program} could not read the disks: ${why}`,
   state: () => 'Nothing was changed on any disk.',
-  remedy: () => 'See dmesg for a disk that does not answer, and run the same command again.',
+  remedy: () => 'Check dmesg for an unresponsive disk, then run the same command again.',
 });
 
-/** Fault `node/unread`: a part that is missing would look like a disk that is empty. */
+/**
+ * Reads the storage state of the node. Throws `node/unread` on a partial result, which could make a disk look empty.
+ */
 export async function readNode(world: NodeWorld): Promise<NodeReading> {
   const [disks, physical, logical, events, mounts, swaps] = await Promise.all([
     say(world, 'lsblk', lsblkArguments),
     say(world, 'pvs', pvsArguments),
     say(world, 'lvs', lvsArguments),
-    // Where the kernel has no DRBD it has no replicas.
+    // A failure is ignored: a kernel without DRBD has no replicas.
     world.run('drbdsetup', drbdEventsArguments, patience),
     world.readText('/proc/1/mountinfo'),
     world.readText('/proc/swaps'),
@@ -71,9 +73,9 @@ export async function readNode(world: NodeWorld): Promise<NodeReading> {
   };
 }
 
-/** Fault `node/unread`. */
+/** Probes one disk for signatures, holders and last use. Fault `node/unread`. */
 export async function readDisk(world: NodeWorld, disk: BlockDevice): Promise<DiskReading> {
-  // Whoever opens a device of DRBD that has lost its majority waits for as long as that lasts.
+  // Skip DRBD devices: opening one that has lost quorum blocks until quorum returns.
   const all = takenApart(disk).filter(({ name }) => !name.startsWith('drbd'));
   const ends = all.filter(({ users }) => users.length === 0);
   const signatures: Signature[] = [];
@@ -98,7 +100,7 @@ export async function readDisk(world: NodeWorld, disk: BlockDevice): Promise<Dis
   };
 }
 
-/** What a program prints. Fault `node/unread` when it fails. */
+/** Runs a program and returns its output. Fault `node/unread` if it fails. */
 export async function say(world: NodeWorld, program: string, args: readonly string[]): Promise<string> {
   const { exitCode, output, errors } = await world.run(program, args, patience);
   if (exitCode !== 0) throw unread({ program, why: errors.trim().split('\n').at(-1) ?? '' });

@@ -4,7 +4,10 @@ import { emptyDisk } from '../../test/fakes/storage-rack.ts';
 import type { NodeWorld } from '../node-world.ts';
 import { arrangeZpool } from './arrange-zpool.ts';
 
-/** A pool that stays as it is. `halves`: the rows below its one mirror, whose ids are 1, 2 …; of the disks a to f, e is larger and f holds something. */
+/**
+ * A pool whose state never changes. `halves` are the rows under its only mirror, with ids 1, 2, …. Of the disks a to f,
+ * e is larger and f is not empty.
+ */
 async function arrange(halves: readonly string[], wanted: string, halvesLater = halves) {
   const disks = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => emptyDisk(name, name === 'e' ? 10n ** 13n : undefined));
   for (const at of [0, 5]) disks[at]?.joinZpool('local_z', true);
@@ -27,13 +30,18 @@ const underWay = ['a', 'replacing-1', '  b', '  c'];
 
 it.each([
   ['adds a pair', ['a', 'b'], 'a b c d', 'add local_z mirror /dev/c /dev/d'],
-  ['replaces the disk that is not named any more', ['a', 'b'], 'a c', 'replace local_z 2 /dev/c'],
-  ['replaces a dead disk by one that has got its name', ['a', 'b FAULTED'], 'a b', 'replace local_z 2 /dev/b'],
+  ['replaces a disk that is no longer selected', ['a', 'b'], 'a c', 'replace local_z 2 /dev/c'],
+  [
+    'replaces a failed disk with one that has the same device name',
+    ['a', 'b FAULTED'],
+    'a b',
+    'replace local_z 2 /dev/b',
+  ],
 ])('%s', async (_what, halves, wanted, command) => {
   expect(await arrange(halves, wanted)).toMatchObject({ ran: [command], obstacles: [] });
 });
 
-it('neither orders again nor calls done what ZFS is still copying', async () => {
+it('neither repeats nor completes a replacement that is still resilvering', async () => {
   expect(await arrange(underWay, 'a c')).toMatchObject({ ran: [], obstacles: [], given: [{ serial: 'b' }] });
   expect(await arrange(underWay.with(2, '  b UNAVAIL'), 'a c')).toMatchObject({ ran: [], degraded: ['3'] });
 });
@@ -41,14 +49,14 @@ it('neither orders again nor calls done what ZFS is still copying', async () => 
 it.each<[string, ...Parameters<typeof arrange>]>([
   ['/dev/f is not empty', ['a', 'b'], 'a f'],
   ['needs a new disk', ['a', 'b'], 'a'],
-  ['grows by pairs', ['a', 'b'], 'a b c'],
-  ['of one size', ['a', 'b'], 'a b c e'],
-  ['no further disks', ['a', 'b REMOVED'], 'a b c d'],
-  ['the kernel does not show', ['a', 'gone'], 'a c'],
-  ['a spare at work', ['a', 'spare-1', '  b FAULTED', '  c'], 'a c d'],
-  ['otherwise than the rack file', underWay, 'a b'],
-  ['does not say', ['a', 'b'], 'a d', underWay],
-])('changes nothing, and says "%s"', async (why, ...given) => {
+  ['grow only by pairs', ['a', 'b'], 'a b c'],
+  ['of equal size', ['a', 'b'], 'a b c e'],
+  ['cannot add disks', ['a', 'b REMOVED'], 'a b c d'],
+  ['the kernel does not list', ['a', 'gone'], 'a c'],
+  ['an active spare', ['a', 'spare-1', '  b FAULTED', '  c'], 'a c d'],
+  ['differs from the rack file', underWay, 'a b'],
+  ['does not report', ['a', 'b'], 'a d', underWay],
+])('changes nothing and reports "%s"', async (why, ...given) => {
   const { ran, obstacles } = await arrange(...given);
   expect([ran, obstacles.join()]).toEqual([[], expect.stringContaining(why)]);
 });

@@ -10,7 +10,10 @@ import { readNode } from '../reading/read-node.ts';
 import { judgeZpool, type ZpoolChange } from './judge-zpool.ts';
 import { readLeaves } from './read-zpool.ts';
 
-/** How the disks of a ZFS pool differ from these, and what changes that. Writes nothing. Fault `node/unread`. */
+/**
+ * Compares the disks of a ZFS pool with these and returns the commands that would change it. Read-only. Fault
+ * `node/unread`.
+ */
 export async function compareZpool(
   world: NodeWorld,
   pool: NodePool,
@@ -20,7 +23,7 @@ export async function compareZpool(
   const { found, problems } = findDisks(names, reading.disks);
   const layout = await readLayout(world, reading, pool);
   if (layout === undefined)
-    return { commands: [], answer: { taken: [], given: [], obstacles: [`there is no ZFS pool ${pool.group}`] } };
+    return { commands: [], answer: { taken: [], given: [], obstacles: [`ZFS pool ${pool.group} does not exist`] } };
   const wanted = found.map(({ disk }) => disk);
   const { taken, given, dead, commands, obstacles } = judgeZpool(pool, await readLeaves(world, pool.group), {
     ...reading,
@@ -35,16 +38,20 @@ export async function compareZpool(
   return { answer, commands };
 }
 
-/** Adds and replaces disks while the pool is used, and stays while ZFS copies. A disk is `given` until ZFS has let it go. Fault `node/unread`. */
+/**
+ * Adds and replaces disks online and waits for the resilver. A disk stays in `given` until ZFS has detached it. Fault
+ * `node/unread`.
+ */
 export async function arrangeZpool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
   const { answer, commands } = await compareZpool(world, pool, names);
   if (answer.obstacles.length > 0) return answer;
   for (const words of commands) {
     const [program, ...args] = zpool(...words);
     const { exitCode, errors } = await world.run(program, args, minutes(5));
-    if (exitCode !== 0) return { ...answer, obstacles: [`zpool ${words.join(' ')}: ${errors.trim() || 'was ended'}`] };
+    if (exitCode !== 0)
+      return { ...answer, obstacles: [`zpool ${words.join(' ')}: ${errors.trim() || 'was terminated'}`] };
   }
-  // However this ends, the next look tells what is left.
+  // The result of the wait is ignored; the comparison below shows what remains.
   const [program, ...args] = zpool('wait', '-t', 'replace', pool.group);
   await world.run(program, args, minutes(30));
   return (await compareZpool(world, pool, names)).answer;

@@ -6,14 +6,17 @@ import type { ZpoolLeaf } from './read-zpool.ts';
 export interface ZpoolChange {
   readonly taken: readonly BlockDevice[];
   readonly given: readonly BlockDevice[];
-  /** Ids of its disks that are dead. */
+  /** The GUIDs of its failed disks. */
   readonly dead: readonly string[];
-  /** Words for `zpool`. None is forced. */
+  /** Argument lists for `zpool`. None uses force. */
   readonly commands: readonly (readonly string[])[];
   readonly obstacles: readonly string[];
 }
 
-/** What makes a ZFS pool lie on exactly the `wanted` of these disks: new ones replace those that are dead or not wanted, or else are added. Pure. */
+/**
+ * Plans the changes that make a ZFS pool use exactly the `wanted` disks. New disks replace failed or unwanted ones, or
+ * else are added.
+ */
 export function judgeZpool(
   { group, mirror = false }: NodePool,
   leaves: readonly ZpoolLeaf[],
@@ -28,23 +31,26 @@ export function judgeZpool(
   const sizes = new Set(taken.map(({ sizeBytes }) => sizeBytes));
   const replacing = leaves.filter(({ within }) => within === 'replacing');
   const refusals: readonly (readonly [boolean, string])[] = [
-    [leaves.length === 0, 'does not say on which disks it lies'],
+    [leaves.length === 0, 'does not report its disks'],
     [
       leaves.some((leaf) => leaf.device !== undefined && !disks.some((disk) => holds(disk, leaf))),
-      'counts on a disk that the kernel does not show: zpool scrub makes it notice',
+      'uses a disk that the kernel does not list: run zpool scrub so that ZFS notices',
     ],
-    [leaving.some(({ within }) => within === 'spare'), 'has a spare at work: end that by zpool detach'],
+    [leaving.some(({ within }) => within === 'spare'), 'has an active spare: release it with zpool detach'],
     [
       replacing.some((leaf, at) => leaving.includes(leaf) !== (at % 2 === 0)),
-      'is replacing a disk otherwise than the rack file says: wait, or end that by zpool detach',
+      'has a disk replacement in progress that differs from the rack file: wait, or cancel it with zpool detach',
     ],
     [
       taken.length < waiting.length,
-      `needs a new disk for each that is dead or given back: ${waiting.length}, not ${taken.length}`,
+      `needs a new disk for each failed or removed one: ${waiting.length} needed, ${taken.length} found`,
     ],
-    // What is added stays for ever, so nobody guesses which disk was meant for what.
-    [leaving.length > 0 && taken.length > waiting.length, 'takes no further disks while it replaces one'],
-    [isGrowing && mirror && (taken.length % 2 === 1 || sizes.size > 1), 'grows by pairs of disks of one size'],
+    // Adding a vdev is permanent, so do not guess which disk is a replacement and which an addition.
+    [leaving.length > 0 && taken.length > waiting.length, 'cannot add disks while replacing one'],
+    [
+      isGrowing && mirror && (taken.length % 2 === 1 || sizes.size > 1),
+      'can grow only by pairs of disks of equal size',
+    ],
   ];
   return {
     taken,

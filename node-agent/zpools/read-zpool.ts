@@ -2,28 +2,28 @@ import type { NodeWorld } from '../node-world.ts';
 import { zpool } from '../pools/pool-commands.ts';
 import { say } from '../reading/read-node.ts';
 
-/** A disk that holds data of a ZFS pool, or did. */
+/** A leaf vdev: a disk that holds, or held, data of a ZFS pool. */
 export interface ZpoolLeaf {
-  /** What `zpool` is told: the name of a dead disk may be that of another one by now. */
+  /** The GUID to pass to `zpool`. The name of a failed disk may now belong to another disk. */
   readonly id: string;
-  /** Its kernel name, or that of its partition; absent when it is dead. */
+  /** The kernel name of the disk or its partition. Absent if it has failed. */
   readonly device: string | undefined;
-  /** What it is a part of: `mirror`, `replacing`, `spare` …; empty right below the pool. */
+  /** The type of its parent vdev: `mirror`, `replacing`, `spare`, … Empty at the top level. */
   readonly within: string;
 }
 
-/** What `zpool` prints. Fault `node/unread`. */
+/** Runs `zpool` and returns its output. Fault `node/unread`. */
 export function askZpool(world: NodeWorld, ...words: string[]): Promise<string> {
   const [program, ...args] = zpool(...words);
   return say(world, program, args);
 }
 
-/** Without logs, caches and idle spares. Fault `node/unread`. */
+/** Lists the data disks of a pool, without logs, caches and idle spares. Fault `node/unread`. */
 export async function readLeaves(world: NodeWorld, group: string, tries = 3): Promise<readonly ZpoolLeaf[]> {
   const rows = rowsOf(await askZpool(world, 'status', '-L', group));
   const ids = rowsOf(await askZpool(world, 'status', '-g', group));
   const shapeOf = (all: typeof rows) => all.map(({ depth, state }) => `${depth} ${state}`).join();
-  // A replacement may have ended between the two.
+  // A replacement may have finished between the two calls.
   if (shapeOf(rows) !== shapeOf(ids)) return tries > 1 ? readLeaves(world, group, tries - 1) : [];
   return rows.flatMap(({ depth, name, state }, at) => {
     if ((rows[at + 1]?.depth ?? 0) > depth || name.startsWith('indirect-')) return [];
@@ -33,7 +33,7 @@ export async function readLeaves(world: NodeWorld, group: string, tries = 3): Pr
   });
 }
 
-/** The lines that are indented below that of the pool. */
+/** Parses the rows that are indented under the pool's own row. */
 function rowsOf(status: string) {
   const [, tree = ''] = /^\tNAME .*\n\t\S.*\n((?:\t +.*\n?)+)/m.exec(status) ?? [];
   return [...tree.matchAll(/^\t( +)(\S+) +(\S+)/gm)].map(([, indent = '', name = '', state = '']) => ({
