@@ -4,18 +4,18 @@ import type { StorageLine } from './storage-report.ts';
 
 type Named = Pick<StorageLine, 'kind' | 'name' | 'node'>;
 
-/** How much a pool, or a copy that is being filled, has still to take; `undefined` for all else. */
+/** Bytes until a pool is full or a syncing replica is complete; `undefined` for any other line. */
 function bytesToFill({ kind, name, node }: Named, { pools, replicas }: StorageReading): number | undefined {
   if (kind === 'pool') return pools.find((one) => one.name === name && one.node === node)?.freeBytes;
   const copy = kind === 'volume' ? replicas.find((one) => one.resource === name && one.node === node) : undefined;
-  // `done_percentage` beside it was seen to lag behind.
+  // The percentage comes from the disk state, because LINSTOR's `done_percentage` was observed to lag.
   const [, percent] = /^SyncTarget\(([\d.]+)%\)$/.exec(copy?.volumes[0]?.diskState ?? '') ?? [];
   return percent === undefined || copy?.sizeBytes === undefined
     ? undefined
     : copy.sizeBytes * (1 - Number(percent) / 100);
 }
 
-/** How fast it was filled between two looks, and how long the rest takes at that pace. Pure. */
+/** Computes the fill rate between two samples and the time remaining at that rate. */
 export function fillingPace(line: Named, first: Look, last: Look): Pick<StorageLine, 'bytesPerSecond' | 'secondsLeft'> {
   const [before, now] = [bytesToFill(line, first.reading), bytesToFill(line, last.reading)];
   if (before === undefined || now === undefined) return {};

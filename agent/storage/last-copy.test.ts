@@ -5,7 +5,7 @@ import { seconds } from '../../core/values/millis.ts';
 import { DrbdCopies } from '../../test/fakes/drbd-copies.ts';
 import { judgeGoingDown, type Look } from '../disruption/volumes/judge-going-down.ts';
 
-/** What happens between two looks, which are five seconds apart. */
+/** The events between two samples, which are five seconds apart. */
 const moment = fc.array(
   fc.record({
     kind: fc.constantFrom('cut', 'notice', 'notice', 'mend', 'write', 'write', 'catchUp', 'satellite'),
@@ -16,10 +16,13 @@ const moment = fc.array(
 );
 type Moment = typeof moment extends fc.Arbitrary<infer One> ? One : never;
 
-/** By how many looks LINSTOR is behind each node: 20 s at most. */
+/** How many samples LINSTOR lags behind each node: at most 20 s. */
 const lags = fc.tuple(fc.nat(4), fc.nat(4), fc.nat(4));
 
-/** What LINSTOR shows at each look, with the copies as they were then. It keeps the last words of a satellite that is offline. */
+/**
+ * What LINSTOR reports at each sample, with the true replica state at that time. For an offline satellite it repeats
+ * the last report.
+ */
 function* live(names: readonly string[], moments: readonly Moment[], behind: readonly number[]) {
   const copies = new DrbdCopies(names);
   const said = new Map<string, Replica[]>(names.map((name) => [name, [copies.replicaOn(name)]]));
@@ -39,7 +42,7 @@ function* live(names: readonly string[], moments: readonly Moment[], behind: rea
 }
 
 it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
-  'no sequence of cuts, writes and late or missing answers lets one of %j go with what only it had when the gate began',
+  'never lets one of %j go down with data that only it had at gate start, under any disconnects, writes and stale reports',
   { timeout: 600_000 },
   (names) => {
     const seen = { free: 0, endangered: 0 };
@@ -51,7 +54,7 @@ it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
         for (const gone of names) {
           const isKept = (write: number) => names.some((name) => name !== gone && copies.has(name, write));
           if (!copies.written.every(isKept)) seen.endangered += 1;
-          // The gate may have begun at any look, and goes on until it has a verdict.
+          // The gate may start at any sample and runs until it has a verdict.
           const since = looks.findLastIndex((_, at) => judgeGoingDown(looks.slice(at), gone).kind !== 'look-on');
           if (since < 0 || judgeGoingDown(looks.slice(since), gone).kind !== 'free') continue;
           seen.free += 1;

@@ -5,7 +5,7 @@ import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { linstorAnswer } from '../../test/recorded/recorded-storage.ts';
 import { readStorageReport } from './read-storage-report.ts';
 
-/** Of a LINSTOR that answers as recorded during a resync, and later with one word changed. */
+/** Reports on a LINSTOR recorded during a resync. The second sample has one value changed. */
 async function report(from: string, to: string, over?: Millis) {
   const clock = new VirtualClock();
   const names = {
@@ -24,7 +24,7 @@ async function report(from: string, to: string, over?: Millis) {
   return (kind: string, node: string) => lines.find((line) => line.kind === kind && line.node === node);
 }
 
-it('says how fast a copy is filled and how long that will take, or that it stands still', async () => {
+it('reports the resync rate and remaining time, or a stalled resync', async () => {
   expect((await report('17.35%', '27.35%'))('volume', 'n2')).toMatchObject({
     bytesPerSecond: 1_299_579,
     secondsLeft: 73,
@@ -32,13 +32,11 @@ it('says how fast a copy is filled and how long that will take, or that it stand
   expect((await report('', ''))('volume', 'n2')?.bytesPerSecond).toBe(0);
 });
 
-it('says when a pool will be full', async () => {
+it('estimates when a pool will be full', async () => {
   const line = await report('2084864', String(2_084_864 - 60_000), minutes(1));
   expect([line('pool', 'n1')?.secondsLeft, line('pool', 'n2')?.secondsLeft]).toEqual([2025, undefined]);
 });
 
-it('tells of a thin pool whose metadata run out before its room does', async () => {
-  expect((await report('10.94', '95.00'))('pool', 'n1')?.troubles).toEqual([
-    'less than a tenth of its metadata is left',
-  ]);
+it('reports a thin pool that runs out of metadata space before data space', async () => {
+  expect((await report('10.94', '95.00'))('pool', 'n1')?.troubles).toEqual(['less than 10% of metadata space is free']);
 });

@@ -9,18 +9,21 @@ import { type StorageLine, storageReport } from './storage-report.ts';
 export const noLinstor = defineFault<{ rack: string }>('agent/no-linstor', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `No LINSTOR that knows a node is in the cluster of ${rack}`,
-  state: () => 'So nothing can be said of its volumes.',
-  remedy: () => 'See whether Flux has installed Piraeus: kubectl get linstorclusters, and kubectl get pods -A.',
+  title: ({ rack }) => `LINSTOR is not installed in cluster ${rack}, or has no satellites`,
+  state: () => 'The state of its volumes is unknown.',
+  remedy: () => 'Check that Flux has installed Piraeus: kubectl get linstorclusters, and kubectl get pods -A.',
 });
 
-/** A second look: `over` so long, or else only while a copy is being filled. */
+/** Options for a second sample. It is taken after `over`; without `over`, only while a replica is syncing. */
 export interface SecondLook {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
   readonly over?: Millis | undefined;
 }
 
-/** The volumes of a cluster, and with a second look how fast things fill. Faults: `agent/no-linstor`, and those of the Kubernetes API. */
+/**
+ * Reads the storage report of a cluster. A second sample adds fill and resync rates. Faults: `agent/no-linstor` and
+ * those of the Kubernetes API.
+ */
 export async function readStorageReport(
   rack: string,
   kube: UseKube,
@@ -36,7 +39,10 @@ export async function readStorageReport(
   return storageReport(last.reading).map((line) => ({ ...line, ...fillingPace(line, first, last) }));
 }
 
-/** One look. Fault `agent/no-linstor`: a list that nobody has filled yet is not the same as one without troubles. */
+/**
+ * Reads LINSTOR once. Throws `agent/no-linstor` if it has no nodes, because an empty result must not pass for a healthy
+ * one.
+ */
 export async function readKnownStorage(rack: string, kube: UseKube, signal?: AbortSignal): Promise<StorageReading> {
   const reading = await kube((client) => readStorage(client, signal));
   if (reading === undefined || reading.nodes.length === 0) throw noLinstor({ rack });

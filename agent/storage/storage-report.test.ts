@@ -8,7 +8,7 @@ const troubled = (...names: Parameters<typeof linstorReading>) =>
   );
 
 describe('storageReport', () => {
-  it('finds nothing wrong with what a real LINSTOR said when all was well', () => {
+  it('reports no problems for a healthy LINSTOR recording', () => {
     const lines = storageReport(linstorReading('view-resources-2-plus-tiebreaker'));
     expect(lines.map(({ kind, node, state }) => `${kind} ${node} ${state}`)).toEqual([
       ...['volume n1 UpToDate', 'volume n2 UpToDate', 'volume n3 without data'],
@@ -18,7 +18,7 @@ describe('storageReport', () => {
     expect(lines.flatMap(({ troubles }) => troubles)).toEqual([]);
   });
 
-  it('shows both ends of a connection that one of them has lost', () => {
+  it('shows both ends of a connection that one end has lost', () => {
     const lines = storageReport(linstorReading('view-resources-disconnected'));
     expect(lines[0]).toMatchObject({
       ...{ name: 'vol1', node: 'n1', state: 'UpToDate' },
@@ -27,13 +27,13 @@ describe('storageReport', () => {
     });
   });
 
-  it('puts what is in trouble first', () => {
+  it('lists problems first', () => {
     expect(troubled('view-resources-one-satellite-offline', 'nodes-one-offline')).toEqual([
       ...['volume vol1 n1', 'volume vol1 n2', 'volume vol1 n3', 'node n2 n2', 'node n3 n3'],
     ]);
   });
 
-  it('puts the worst first: no good copy, a split brain, a full pool, a cut link, and last a copy that is being filled', () => {
+  it('sorts by severity: no UpToDate replica, split brain, full pool, lost connection, resync', () => {
     const well = linstorReading('view-resources-2-plus-tiebreaker');
     const volumes = {
       well,
@@ -52,7 +52,7 @@ describe('storageReport', () => {
     expect([...names].slice(0, 6)).toEqual(['unfilled', 'split', 'full', 'cut', 'filling', 'well']);
   });
 
-  it('tells a pool that is nearly full, and one of which nothing is known', () => {
+  it('reports a nearly full pool and a pool of unknown capacity', () => {
     const reading = linstorReading('view-resources-2-plus-tiebreaker');
     const [pool] = reading.pools;
     if (pool === undefined) throw new Error('no pool was recorded');

@@ -2,30 +2,30 @@ import type { Replica, StoragePool, StorageReading } from '../../cluster/index.t
 import { nodeTroubles, resourceFindings } from '../disruption/volumes/resource-troubles.ts';
 import { type LineGroup, worstFirst } from './worst-first.ts';
 
-/** A node, a pool of one node, or one node's part of a volume. */
+/** A node, a pool on one node, or one replica of a volume. */
 export interface StorageLine {
   readonly kind: 'node' | 'pool' | 'volume';
   readonly name: string;
   readonly node: string;
-  /** What its own node says of it, such as `ONLINE` and `UpToDate`. */
+  /** The state that its own node reports, such as `ONLINE` or `UpToDate`. */
   readonly state: string;
-  /** Of a pool. */
+  /** Pools only. */
   readonly freeBytes?: number;
   readonly totalBytes?: number;
-  /** From two looks: how fast a pool or a copy is being filled, and when it is full at that pace. */
+  /** From two samples: how fast a pool fills or a replica syncs, and the time remaining at that rate. */
   readonly bytesPerSecond?: number;
   readonly secondsLeft?: number;
-  /** What this node says of each other one that has a part of the volume, and what they say of it. */
+  /** The connection state by peer, as this node reports it (`sees`) and as the peer reports it (`seenAs`). */
   readonly sees?: Readonly<Record<string, string>>;
   readonly seenAs?: Readonly<Record<string, string>>;
-  /** Empty when all is well; for a volume that of the whole volume. */
+  /** Empty when healthy. A replica lists the problems of its whole volume. */
   readonly troubles: readonly string[];
 }
 
-/** Writes to a thin pool that is full hang, so that it is told while something can still be done. */
+/** Below this free fraction a pool is reported. Writes to a full thin pool hang, so the warning must come early. */
 const scarce = 0.1;
 
-/** Everything of one look, the worst first. */
+/** Builds the report lines for one reading, most severe first. */
 export function storageReport(reading: StorageReading): readonly StorageLine[] {
   const { nodes, pools, replicas } = reading;
   return worstFirst<StorageLine>([
@@ -41,7 +41,10 @@ function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): L
   const copies = replicas.filter(({ isDiskless }) => !isDiskless).length;
   const isAlone = copies < 2 && replicas.some(({ hasDrbd }) => hasDrbd);
   const findings = resourceFindings(replicas, nodes);
-  const troubles = [...findings.map(({ message }) => message), ...(isAlone ? ['DRBD has no second copy of it'] : [])];
+  const troubles = [
+    ...findings.map(({ message }) => message),
+    ...(isAlone ? ['the volume has no second DRBD replica'] : []),
+  ];
   const lines = replicas.map((replica): StorageLine => {
     const peers = replicas.filter((peer) => peer !== replica);
     return {
@@ -60,7 +63,9 @@ function stateOf({ hasDrbd, isDiskless, volumes }: Replica): string {
   return [...new Set(volumes.map(({ diskState = 'unknown' }) => diskState))].join(', ') || 'unknown';
 }
 
-/** How one end calls the way to the other: `Established`, or what is in its place. */
+/**
+ * The state of the link to a peer as one end reports it: the replication state if Connected, else the connection state.
+ */
 function wordOf({ connections, volumes }: Replica, { node }: Replica): string {
   const connection = connections[node] ?? 'unknown';
   if (connection !== 'Connected') return connection;
@@ -76,7 +81,7 @@ function poolLine(pool: StoragePool): StorageLine {
   };
 }
 
-/** Why a pool needs care; none when all is well. */
+/** Lists the problems of a pool; empty when it is healthy. */
 export function poolTroubles({
   node,
   freeBytes,
@@ -84,10 +89,10 @@ export function poolTroubles({
   metadataPercent = 0,
   problems,
 }: StoragePool): readonly string[] {
-  if (freeBytes === undefined || totalBytes === 0) return [...problems, `${node} does not say how much is left`];
+  if (freeBytes === undefined || totalBytes === 0) return [...problems, `${node} has not reported the free capacity`];
   return [
     ...problems,
-    ...(freeBytes < totalBytes * scarce ? ['less than a tenth of it is left'] : []),
-    ...(metadataPercent > 100 * (1 - scarce) ? ['less than a tenth of its metadata is left'] : []),
+    ...(freeBytes < totalBytes * scarce ? ['less than 10% of capacity is free'] : []),
+    ...(metadataPercent > 100 * (1 - scarce) ? ['less than 10% of metadata space is free'] : []),
   ];
 }

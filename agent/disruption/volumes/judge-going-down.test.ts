@@ -14,7 +14,7 @@ const isFree = { kind: 'free', offline: [] };
 const healthy = linstorReading('view-resources-2-plus-tiebreaker');
 
 describe('judgeGoingDown', () => {
-  it.each(['n1', 'n2', 'n3'])('lets %s go where a real LINSTOR and DRBD were well', (node) => {
+  it.each(['n1', 'n2', 'n3'])('allows %s to go down in a healthy recording of LINSTOR and DRBD', (node) => {
     expect(forLong(healthy, node)).toEqual(isFree);
     for (const number of ['04', '08', '10', '16']) expect(forLong(drbdReading(number), node)).toEqual(isFree);
   });
@@ -24,40 +24,45 @@ describe('judgeGoingDown', () => {
       'all satellites are offline',
       'view-resources-satellites-offline',
       'nodes-connecting',
-      /LINSTOR calls n\d OFFLINE/,
+      /LINSTOR reports node n\d as OFFLINE/,
     ],
-    ['they are back, and have said nothing yet', 'view-resources-satellites-offline', 'nodes-online', /does not say/],
     [
-      'one is offline and another is deleted',
+      'satellites are back but have not reported yet',
+      'view-resources-satellites-offline',
+      'nodes-online',
+      /has not reported/,
+    ],
+    [
+      'one node is offline and another is being deleted',
       'view-resources-one-satellite-offline',
       'nodes-one-offline',
       /OFFLINE|DELETE/,
     ],
-    ['the replicas are disconnected', 'view-resources-disconnected', 'nodes-online', /n1 does not say .* n2/],
-    ['a replica is being filled', 'view-resources-syncing', 'nodes-online', /DISK_ADD_REQUESTED/],
-    ['the volume is fresh', 'view-resources-fresh', 'nodes-online', /does not say whether its copy is good/],
-    ['no node is known yet', 'view-resources-2-plus-tiebreaker', 'nodes-empty', /does not know/],
-  ])('holds every node while %s', (_what, resources, nodes, reason) => {
+    ['the replicas are disconnected', 'view-resources-disconnected', 'nodes-online', /n1 has not reported .* n2/],
+    ['a replica is syncing', 'view-resources-syncing', 'nodes-online', /DISK_ADD_REQUESTED/],
+    ['the volume was just created', 'view-resources-fresh', 'nodes-online', /has not reported its disk state/],
+    ['no node is registered yet', 'view-resources-2-plus-tiebreaker', 'nodes-empty', /is not registered in LINSTOR/],
+  ])('blocks every node while %s', (_what, resources, nodes, reason) => {
     const reading = linstorReading(resources, nodes);
     for (const node of ['n1', 'n2', 'n3'])
       expect(forLong(reading, node)).toEqual({ kind: 'held', reason: expect.stringMatching(reason) as string });
   });
 
   it.each([
-    ['01', 'the copy on n1 is Inconsistent'],
-    ['02', 'the copy on n2 is Inconsistent'],
-    ['05', 'n1 says of n3: Connecting'],
-    ['06', 'n1 says of n3: Connecting'],
-    ['07', 'n1 says of n3: Connecting'],
-    ['09', 'n1 says of n2: Connecting'],
-    ['11', 'the copy on n3 is Outdated'],
-    ['12', 'the copy on n3 is Outdated'],
-    ['13', 'n1 says of n2: VerifyS'],
-    ['14', 'the copy on n3 is Diskless'],
-    ['15', 'the copy on n3 is Diskless'],
-    ['17', 'n1 says of n2: StandAlone'],
-    ['18', 'n1 says of n3: Connecting'],
-  ])('holds every node in situation %s of a real DRBD: %s', (number, says) => {
+    ['01', 'the replica on n1 is Inconsistent'],
+    ['02', 'the replica on n2 is Inconsistent'],
+    ['05', 'the connection from n1 to n3 is Connecting'],
+    ['06', 'the connection from n1 to n3 is Connecting'],
+    ['07', 'the connection from n1 to n3 is Connecting'],
+    ['09', 'the connection from n1 to n2 is Connecting'],
+    ['11', 'the replica on n3 is Outdated'],
+    ['12', 'the replica on n3 is Outdated'],
+    ['13', 'replication from n1 to n2 is VerifyS'],
+    ['14', 'the replica on n3 is Diskless'],
+    ['15', 'the replica on n3 is Diskless'],
+    ['17', 'the connection from n1 to n2 is StandAlone'],
+    ['18', 'the connection from n1 to n3 is Connecting'],
+  ])('blocks every node in recorded DRBD situation %s: %s', (number, says) => {
     for (const node of ['n1', 'n2', 'n3'])
       expect(forLong(drbdReading(number), node)).toEqual({
         kind: 'held',
@@ -65,7 +70,7 @@ describe('judgeGoingDown', () => {
       });
   });
 
-  it('looks on for 25 s, and holds for trouble in any one look', () => {
+  it('samples for 25 s and blocks if any sample shows a problem', () => {
     const [bad, at] = [linstorReading('view-resources-disconnected'), seconds];
     expect(judgeGoingDown([], 'n1').kind).toBe('look-on');
     const early = [0, 24].map((when) => ({ at: at(when), reading: healthy }));
@@ -74,15 +79,18 @@ describe('judgeGoingDown', () => {
     expect(judgeGoingDown(flapping, 'n1').kind).toBe('held');
   });
 
-  it('names what is offline while the node is: the only copy, and what has no majority', () => {
+  it('lists volumes that go offline with the node: single replica or lost quorum', () => {
     const without = (...gone: string[]): StorageReading => {
       const replicas = healthy.replicas.filter(({ node }) => !gone.includes(node));
       return { ...healthy, replicas };
     };
-    expect(forLong(without('n2', 'n3'), 'n1')).toEqual({ kind: 'free', offline: ['vol1 has its only copy there'] });
+    expect(forLong(without('n2', 'n3'), 'n1')).toEqual({
+      kind: 'free',
+      offline: ['vol1 has its only replica on this node'],
+    });
     expect(forLong(without('n3'), 'n1')).toMatchObject({
       kind: 'free',
-      offline: [expect.stringContaining('majority')],
+      offline: [expect.stringContaining('quorum')],
     });
     expect(forLong(without('n1'), 'n1')).toEqual(isFree);
   });

@@ -2,23 +2,29 @@ import type { Replica, StorageReading } from '../../../cluster/index.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { nodeTroubles, resourceTroubles } from './resource-troubles.ts';
 
-/** One look at the storage, and when it was. */
+/** One storage reading and the time at which it was taken. */
 export interface Look {
   readonly at: Millis;
   readonly reading: StorageReading;
 }
 
 export type GoingDown =
-  /** All was well so far, for too short a time. */
+  /** All samples are healthy, but they do not cover `cutShowsWithin` yet. */
   | { readonly kind: 'look-on' }
   | { readonly kind: 'held'; readonly reason: string }
-  /** Current copies of all else are elsewhere. `offline` are resources that nobody can use meanwhile, with the reason. */
+  /**
+   * The node may go down. `offline` lists the resources that are unavailable while it is down, each with the reason;
+   * all others have UpToDate replicas elsewhere.
+   */
   | { readonly kind: 'free'; readonly offline: readonly string[] };
 
-/** A peer was still called connected 12 s after its cable was cut, since DRBD asks every 10 s. */
+/**
+ * How long a lost connection can go unnoticed. DRBD pings every 10 s, and a peer was still reported as Connected 12 s
+ * after its cable was cut.
+ */
 export const cutShowsWithin: Millis = seconds(25);
 
-/** Whether a node may go down, from several looks in their order. One look that shows trouble is enough to hold it. */
+/** Decides whether a node may go down, from samples in time order. One sample with a problem blocks it. */
 export function judgeGoingDown(looks: readonly Look[], node: string): GoingDown {
   for (const { reading } of looks) {
     const reason = reasonToStay(reading, node);
@@ -43,11 +49,11 @@ const offlineWithout = (reading: StorageReading, node: string): readonly string[
   resourcesOn(reading, node).flatMap(([resource, replicas]) => {
     const copies = replicas.filter(({ isDiskless }) => !isDiskless);
     const left = copies.filter((replica) => replica.node !== node);
-    if (left.length === 0) return [`${resource} has its only copy there`];
-    return hasQuorum(replicas, node) ? [] : [`${resource} has no majority without it, and no tie-breaker`];
+    if (left.length === 0) return [`${resource} has its only replica on this node`];
+    return hasQuorum(replicas, node) ? [] : [`${resource} loses quorum without this node and has no tie-breaker`];
   });
 
-/** As DRBD 9 counts: more than half of the copies; with exactly half, most of those without data decide. */
+/** Applies the DRBD 9 quorum rule: more than half of the diskful replicas, or exactly half plus most diskless ones. */
 function hasQuorum(replicas: readonly Replica[], gone: string): boolean {
   const count = (isDiskless: boolean) => {
     const all = replicas.filter((replica) => replica.isDiskless === isDiskless);
@@ -58,7 +64,7 @@ function hasQuorum(replicas: readonly Replica[], gone: string): boolean {
   return copies > 0 || (copies === 0 && count(true) > 0);
 }
 
-/** Each resource that has a part on a node, with all of its parts. */
+/** Lists each resource that has a replica on the node, with all of its replicas. */
 export const resourcesOn = (
   { replicas }: StorageReading,
   node: string,

@@ -1,6 +1,6 @@
 import type { Replica, StorageNode } from '../../../cluster/index.ts';
 
-/** Marks that a replica without data always has. Every other one means that something is on its way. */
+/** Flags that a diskless replica always has. Any other flag means that an operation is in progress. */
 const lasting = new Set(['DISKLESS', 'DRBD_DISKLESS', 'TIE_BREAKER']);
 
 /** One reason why a DRBD resource is not healthy. */
@@ -22,7 +22,7 @@ export function resourceFindings(
   const messages = [
     ...replicas.flatMap(({ node }) => nodeTroubles(node, nodes)),
     ...replicas.flatMap(({ node, flags }) =>
-      flags.filter((flag) => !lasting.has(flag)).map((flag) => `its replica on ${node} is marked ${flag}`),
+      flags.filter((flag) => !lasting.has(flag)).map((flag) => `the replica on ${node} has the flag ${flag}`),
     ),
     ...replicas.flatMap((replica) => diskTroubles(replica, numbers)),
   ];
@@ -43,40 +43,49 @@ export function resourceTroubles(
   return first === undefined ? [] : [first, ...more];
 }
 
-/** Why a node cannot be counted on. */
+/** Lists why a LINSTOR node is not healthy. */
 export function nodeTroubles(name: string, nodes: readonly StorageNode[]): readonly string[] {
   const node = nodes.find((one) => one.name === name);
-  if (node === undefined) return [`LINSTOR does not know ${name}`];
-  if (node.connection !== 'ONLINE') return [`LINSTOR calls ${name} ${node.connection}`];
-  return node.flags.map((flag) => `${name} is marked ${flag}`);
+  if (node === undefined) return [`node ${name} is not registered in LINSTOR`];
+  if (node.connection !== 'ONLINE') return [`LINSTOR reports node ${name} as ${node.connection}`];
+  return node.flags.map((flag) => `node ${name} has the flag ${flag}`);
 }
 
 function diskTroubles({ node, hasDrbd, isDiskless, volumes }: Replica, numbers: readonly number[]): readonly string[] {
   if (!hasDrbd || isDiskless) return [];
-  if (numbers.length === 0) return [`${node} says nothing of its volumes`];
+  if (numbers.length === 0) return [`${node} has not reported its volumes`];
   return numbers.flatMap((number) => {
     const state = volumes.find((volume) => volume.number === number)?.diskState;
     if (state === 'UpToDate') return [];
-    return [state === undefined ? `${node} does not say whether its copy is good` : `the copy on ${node} is ${state}`];
+    return [state === undefined ? `${node} has not reported its disk state` : `the replica on ${node} is ${state}`];
   });
 }
 
-/** What one end says of the other: its own disk it calls up to date also when it was cut off long ago. */
+/**
+ * Checks the connection to a peer as one end sees it. The disk state is not enough: a replica that was disconnected
+ * long ago still reports UpToDate.
+ */
 function linkTroubles(replica: Replica, peer: Replica, numbers: readonly number[]): readonly ResourceFinding[] {
   const { node, connections, volumes } = replica;
-  // Two without data have nothing to tell each other, and a tie-breaker often says nothing at all: then those with data are heard.
+  // Two diskless replicas exchange no data, and a tie-breaker often reports nothing. In both cases the diskful
+  // replicas' reports decide.
   if (!replica.hasDrbd || (replica.isDiskless && (peer.isDiskless || isSilent(replica)))) return [];
   const connection = connections[peer.node];
-  if (connection === undefined) return [{ message: `${node} does not say whether it reaches ${peer.node}` }];
+  if (connection === undefined) return [{ message: `${node} has not reported its connection to ${peer.node}` }];
   if (connection !== 'Connected')
-    return [{ message: `${node} says of ${peer.node}: ${connection}`, isStandAlone: connection === 'StandAlone' }];
+    return [
+      {
+        message: `the connection from ${node} to ${peer.node} is ${connection}`,
+        isStandAlone: connection === 'StandAlone',
+      },
+    ];
   return numbers.flatMap((number) => {
     const state = volumes.find((volume) => volume.number === number)?.replication[peer.node];
     if (state === 'Established') return [];
     const message =
       state === undefined
-        ? `${node} does not say whether it is in step with ${peer.node}`
-        : `${node} says of ${peer.node}: ${state}`;
+        ? `${node} has not reported its replication state with ${peer.node}`
+        : `replication from ${node} to ${peer.node} is ${state}`;
     return [{ message }];
   });
 }

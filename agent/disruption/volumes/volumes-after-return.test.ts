@@ -29,28 +29,31 @@ const rack = {
 
 it.each<[string, () => Plan | Promise<Plan>]>([
   ['a reboot', () => rebootPlan(rack, entry)],
-  ['a boot for settings', () => settingsPlan([{ entry, differences: [], isCordoned: true }], deps as never)],
+  [
+    'a reboot for a machine config change',
+    () => settingsPlan([{ entry, differences: [], isCordoned: true }], deps as never),
+  ],
   ['a return to service', async () => (await proposeInService(rack, entry, {} as never)).plan()],
   ['rack on', () => rackOnPlan({ workers: [], controlPlanes: [{ entry, power: {} as never }], kube, clock }, true)],
-])('%s does not end while a volume is not whole, also one without a part on the machine', async (_what, plan) => {
+])('%s waits for an unhealthy volume, even one with no replica on the machine', async (_what, plan) => {
   const [before, last] = (await plan()).slice(-2);
   expect(last?.after).toEqual([before?.id]);
-  await expect(applyStep(last!)).rejects.toThrow('orders: the copy on n3 is Diskless');
+  await expect(applyStep(last!)).rejects.toThrow('orders: the replica on n3 is Diskless');
 });
 
-it('node add waits for all volumes where the machine has copies from before, and for none where it is new', async () => {
+it('node add waits for all volumes only if the machine already has replicas', async () => {
   const installing = { spec, kube, machine: () => ({ entry, clock, gates: [] }), talosconfig: {} };
   const [nodes, fresh, returned] = nodeAddPlan(installing as never, spec.machines.slice(0, 2)).slice(-3);
   expect(returned?.after).toEqual([nodes?.id]);
-  await expect(applyStep(returned!)).rejects.toThrow('orders: the copy on n3 is Diskless');
+  await expect(applyStep(returned!)).rejects.toThrow('orders: the replica on n3 is Diskless');
   expect(await fresh?.check({} as never, new AbortController().signal)).toEqual({ kind: 'done' });
 });
 
 const cutOff = JSON.stringify(linstorAnswer('view-resources-disconnected'));
 
 it.each<[RegExp, unknown, unknown]>([
-  [/tells of no node/, [], []],
-  [/calls n1 OFFLINE/, [{ name: 'n1', connection_status: 'OFFLINE' }], []],
+  [/reports no nodes/, [], []],
+  [/reports node n1 as OFFLINE/, [{ name: 'n1', connection_status: 'OFFLINE' }], []],
   [
     /StandAlone; .* storage repair/,
     linstorAnswer('nodes-online'),
@@ -63,13 +66,13 @@ it.each<[RegExp, unknown, unknown]>([
   await expect(applyStep(step!)).rejects.toThrow(reason);
 });
 
-it('looks without pools in the rack file, too, unless its Talos is known to have no DRBD', () => {
+it('checks volumes even without pools in the rack file, unless the Talos image has no DRBD', () => {
   const steps = (talos: object) =>
     volumesAfterReturn('n1', { spec: { machines: [], talos: { version: 'v1.13.9', ...talos } }, kube }, []).length;
   expect([steps({}), steps({ installer: 'registry.lab/talos' })]).toEqual([0, 1]);
 });
 
-it('leaves the look to the next run when one ends before it', () => {
+it('leaves the volume check to the next run if a run ends before it', () => {
   const entries = ['uncordon/n1', 'volumes-whole/n1', 'uncordon/n2'].map((step) => ({
     record: { type: 'step.started', step },
   }));

@@ -8,13 +8,13 @@ import { volumesWhole } from './volumes-whole.ts';
 
 type Rack = Pick<RackSpec, 'machines' | 'talos'>;
 
-/** Pools may have been made by hand, and an image of one's own may have anything built in. */
+/** Whether the rack may have DRBD volumes. Pools may have been created by hand, and a custom image may include DRBD. */
 export const mayHaveVolumes = (spec: Rack): boolean =>
   spec.machines.some(({ storage = [] }) => storage.length > 0) || (installerExtensions(spec)?.includes('drbd') ?? true);
 
 /**
- * When a machine is back, all volumes are looked at, also those without a part on it: pods that it has sent away may have left
- * any of them StandAlone. It comes after the uncordon, since LINSTOR's controller may have nowhere else to run.
+ * Checks all volumes after a machine is back, including those with no replica on it: pods evicted from it may have left
+ * any volume StandAlone. Runs after the uncordon, because the LINSTOR controller may have no other node to run on.
  */
 export const volumesAfterReturn = (
   name: string,
@@ -25,7 +25,10 @@ export const volumesAfterReturn = (
     ? [{ ...volumesWhole(`volumes-whole/${name}`, { kube, after, back: name }), machine: name }]
     : [];
 
-/** The same after an install, for a machine that comes back to its copies. A new one may be just what a damaged volume waits for. */
+/**
+ * Like `volumesAfterReturn`, for a reinstalled machine that already has replicas. A new machine skips the check,
+ * because a degraded volume may be waiting for exactly that machine.
+ */
 export const volumesAfterInstall: typeof volumesAfterReturn = (name, deps, after) =>
   volumesAfterReturn(name, deps, after).map((step) => ({
     ...step,
@@ -35,7 +38,10 @@ export const volumesAfterInstall: typeof volumesAfterReturn = (name, deps, after
     },
   }));
 
-/** The machine that was uncordoned last, unless all volumes were seen whole since: one look is for all of them. */
+/**
+ * Returns the machine that was uncordoned last, unless the volume check has started since. One check covers all
+ * machines.
+ */
 export function unseenReturns(spec: Rack, { entries }: Pick<Journal, 'entries'>): readonly string[] {
   if (!mayHaveVolumes(spec)) return [];
   const started = entries.flatMap(({ record }) => (record.type === 'step.started' ? [record.step.split('/')] : []));

@@ -6,22 +6,22 @@ import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { resourceFindings } from './resource-troubles.ts';
 
 function reasonNotWhole({ nodes, replicas }: StorageReading, back: string | undefined): string | undefined {
-  if (nodes.length === 0) return 'LINSTOR tells of no node';
+  if (nodes.length === 0) return 'LINSTOR reports no nodes';
   const away = nodes.find(({ name, connection }) => name === back && connection !== 'ONLINE');
-  if (away !== undefined) return `LINSTOR calls ${away.name} ${away.connection}`;
+  if (away !== undefined) return `LINSTOR reports node ${away.name} as ${away.connection}`;
   const findings = [...Map.groupBy(replicas, (one) => one.resource)].flatMap(([resource, all]) =>
     resourceFindings(all, nodes).map((finding) => ({ ...finding, message: `${resource}: ${finding.message}` })),
   );
-  // No waiting ends it, so it does not hide behind a copy that is being filled.
+  // StandAlone does not resolve by waiting, so it is reported ahead of a replica that is only syncing.
   const standAlone = findings.find(({ isStandAlone }) => isStandAlone);
   return standAlone === undefined
     ? findings[0]?.message
-    : `${standAlone.message}; if it stays so, end this and run rackwright storage repair`;
+    : `${standAlone.message}; if this persists, stop this command and run rackwright storage repair`;
 }
 
 const wholeGate = (kube: UseKube, back: string | undefined): Gate => ({
   id: 'volumes-whole',
-  title: 'All copies of all volumes are current',
+  title: 'Wait until all DRBD replicas are UpToDate',
   async check(_found, signal) {
     const reading = await kube((client) => readStorage(client, signal));
     const reason = reading && reasonNotWhole(reading, back);
@@ -30,8 +30,9 @@ const wholeGate = (kube: UseKube, back: string | undefined): Gate => ({
 });
 
 /**
- * All copies of all volumes were current once: one that still follows when its machine goes off is worth nothing if the other does not come
- * back. As a gate of a step, so that an operator can go on against it. `back`: a machine that LINSTOR has to see again first.
+ * Waits until all replicas of all volumes are UpToDate. A replica that is still syncing when its machine powers off is
+ * useless if its source does not come back. The wait is a gate so that an operator can override it. `back` names a
+ * machine that must be ONLINE in LINSTOR first.
  */
 export function volumesWhole(
   id: string,
@@ -39,10 +40,10 @@ export function volumesWhole(
 ): Step {
   let wasWhole = false;
   return {
-    ...{ id, after, title: 'All copies of all volumes are current' },
+    ...{ id, after, title: 'Wait until all DRBD replicas are UpToDate' },
     timeout: minutes(30),
     gates: [wholeGate(kube, back)],
-    check: async () => (wasWhole ? done : todo('is asked')),
+    check: async () => (wasWhole ? done : todo('not checked yet')),
     async apply() {
       wasWhole = true;
     },

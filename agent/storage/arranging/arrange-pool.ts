@@ -11,27 +11,27 @@ import { isSettled, type KnownChange, readPoolChange, renderChange } from './rea
 const notArranged = defineFault<{ name: string; reasons: readonly string[] }>('agent/pool-not-arranged', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reasons }) => `The pool of ${name} is not as the rack file says: ${reasons.join('; ')}`,
-  state: () => 'Its volumes are used as before; nothing of them was lost by this.',
-  remedy: () => 'See to what is named, and run the same command again: it goes on where it stopped.',
+  title: ({ name, reasons }) => `The storage pool on ${name} does not match the rack file: ${reasons.join('; ')}`,
+  state: () => 'Its volumes are still available, and no data was lost.',
+  remedy: () => 'Fix the problems above and run the same command again; it resumes where it stopped.',
 });
 
 export interface ArrangePool {
   readonly of: MachinePool;
-  /** What the operator was shown. */
+  /** The change that the operator approved. */
   readonly approved: KnownChange;
   readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<DiskLook>;
   readonly agent: Pick<NodeAgent, 'compare' | 'arrange'>;
 }
 
-/** The pool of a machine lies on exactly the disks that `storage` names. Its volumes are used meanwhile. */
+/** Changes a pool to use exactly the disks that `storage` selects. Its volumes stay online. */
 export const arrangePool = ({ of, of: { entry, pool }, approved, look, agent }: ArrangePool): Step =>
   defineStep<KnownChange>({
     id: stepIdOf('arrange-pool', of),
-    title: `The pool ${pool.name} of ${entry.name} ${renderChange(approved) || 'is as the rack file says'}`,
+    title: `Update pool ${pool.name} on ${entry.name}: ${renderChange(approved) || 'match the rack file'}`,
     machine: entry.name,
     after: [],
-    // A large disk is copied at the pace of its volumes' users.
+    // Moving the data of a large disk competes with workload I/O and can take days.
     timeout: minutes(3 * 24 * 60),
     turn: { of: 'arrange-pool', limit: 1 },
     async check(_past, signal) {
@@ -40,11 +40,15 @@ export const arrangePool = ({ of, of: { entry, pool }, approved, look, agent }: 
       if (now.kind === 'unclear') return blocked(now.reason);
       if (now.kind === 'refused') throw notArranged({ name, reasons: now.reasons });
       if (isSettled(now)) return done;
-      // A run that was broken off has done a part of it.
+      // An interrupted run may have applied part of the change, so a subset of what was approved is accepted.
       const isShown =
         now.taken.every(({ id }) => approved.taken.some((one) => one.id === id)) &&
         now.given.every(({ serial, wwid }) => approved.given.some((one) => one.serial === serial && one.wwid === wwid));
-      if (!isShown) throw notArranged({ name, reasons: [`it now ${renderChange(now)}, which was not shown to you`] });
+      if (!isShown)
+        throw notArranged({
+          name,
+          reasons: [`the required change (${renderChange(now)}) was not in the approved plan`],
+        });
       return todo(renderChange(now), { found: now, memory: { change: renderChange(now) } });
     },
     async apply({ wanted }, signal) {

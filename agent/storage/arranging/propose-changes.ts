@@ -10,14 +10,15 @@ import { arrangePool } from './arrange-pool.ts';
 import { isSettled, type KnownChange, type PoolChange, readPoolChange } from './read-pool-change.ts';
 
 interface Changes {
-  /** The disks that pools take. */
+  /** The disks that are added to pools. */
   readonly planned: readonly PlannedDisks[];
   readonly steps: Plan;
 }
 
 /**
- * What makes these pools lie on the disks that the rack file names now. Without a node agent nobody can tell, and they are
- * left as they are. A pool in whose way something is has a step that fails, so that nobody takes it for done.
+ * Plans the steps that make these pools use the disks that the rack file now selects. Without a node agent the pools
+ * cannot be inspected and are left unchanged. A pool that cannot be changed gets a failing step, so that it is not
+ * reported as done.
  */
 export async function proposeChanges(
   rack: OpenRack,
@@ -32,7 +33,7 @@ export async function proposeChanges(
   const looks = pools.map(
     (of): Step => ({
       id: stepIdOf('pool-disks', of),
-      title: `The node agent says on which disks the pool ${of.pool.name} of ${of.entry.name} lies`,
+      title: `Read the disks of pool ${of.pool.name} on ${of.entry.name}`,
       machine: of.entry.name,
       ...{ after: [], timeout, turn: { of: 'pool-disks', limit: 10 } },
       async check(_past, signal) {

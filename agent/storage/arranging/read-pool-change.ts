@@ -6,12 +6,12 @@ import type { NodeAgent } from '../node-agent/node-agent.ts';
 import { type MachinePool, nodePoolOf } from '../pools/machine-pool.ts';
 
 export type PoolChange =
-  /** It may be known later. */
+  /** Not known yet; a later read may tell. */
   | { readonly kind: 'unclear'; readonly reason: string }
   | { readonly kind: 'refused'; readonly reasons: readonly string[] }
   | KnownChange;
 
-/** What a pool has to take and to give back to lie on exactly the disks that `storage` names (`wanted`); nothing when it does. */
+/** The disks that a pool must add and remove to use exactly those that `storage` selects (`wanted`). */
 export interface KnownChange {
   readonly kind: 'known';
   readonly wanted: readonly DataDisk[];
@@ -24,7 +24,7 @@ export interface KnownChange {
 export const isSettled = ({ taken, given, mendsMirror, hasIdleDisk }: KnownChange): boolean =>
   taken.length + given.length === 0 && !mendsMirror && !hasIdleDisk;
 
-/** How the disks of a machine's pool differ from those that the rack file names. Changes nothing. Faults: those of `NodeAgent`. */
+/** Compares the disks of a pool with those that the rack file selects. Read-only. Throws the faults of `NodeAgent`. */
 export async function readPoolChange(
   of: MachinePool,
   look: DiskLook,
@@ -49,14 +49,14 @@ export async function readPoolChange(
   };
 }
 
-/** In words: `takes /dev/sdc (serial A), gives back /dev/sdb (serial B)`. */
+/** Describes the change: `add /dev/sdc (serial A), remove /dev/sdb (serial B)`. */
 export function renderChange({ taken, given, mendsMirror, hasIdleDisk }: KnownChange): string {
   const takes = taken.map(({ disk, id }) => `${disk.path} (${id})`);
-  const gives = given.map(({ path, serial, wwid = 'nameless' }) => `${path} (${serial ?? wwid})`);
+  const gives = given.map(({ path, serial, wwid = 'no ID' }) => `${path} (${serial ?? wwid})`);
   return [
-    ...(takes.length === 0 ? [] : [`takes ${takes.join(', ')}`]),
-    ...(mendsMirror ? ['begins to fill the half that its mirror has lost'] : []),
-    ...(hasIdleDisk && gives.length === 0 ? ['grows onto a disk that it has taken before'] : []),
-    ...(gives.length === 0 ? [] : [`gives back ${gives.join(', ')}`]),
+    ...(takes.length === 0 ? [] : [`add ${takes.join(', ')}`]),
+    ...(mendsMirror ? ['start rebuilding the degraded mirror'] : []),
+    ...(hasIdleDisk && gives.length === 0 ? ['extend onto a previously added disk'] : []),
+    ...(gives.length === 0 ? [] : [`remove ${gives.join(', ')}`]),
   ].join(', ');
 }

@@ -5,9 +5,12 @@ import { renderWish } from '../../../rack/machines/explain-misfit.ts';
 
 export interface DiskLook {
   readonly talos: TalosObservation;
-  /** Where the node of that name is, as Kubernetes has it: others know nodes by their names alone. */
+  /**
+   * Addresses of the Kubernetes Node with this machine's name. They confirm its identity, because other components know
+   * nodes only by name.
+   */
   readonly nodeAddresses: readonly string[];
-  /** WWIDs of disks that other machines show now. */
+  /** WWIDs of the disks that other machines currently report. */
   readonly elsewhere: ReadonlySet<string>;
 }
 
@@ -17,52 +20,52 @@ export interface DataDisk {
 }
 
 export type DataDisks =
-  /** It may be known later. */
+  /** Not known yet; a later read may tell. */
   | { readonly kind: 'unclear'; readonly reason: string }
-  /** `disks` may be written, whatever is on them; `reasons` say why others that `storage` names may not. */
+  /** `disks` are safe to write, contents aside. `reasons` explains why other selected disks are not. */
   | { readonly kind: 'known'; readonly disks: readonly DataDisk[]; readonly reasons: readonly string[] };
 
-/** The disks of a machine that its `storage` names, each told from all others. Pure. */
+/** Resolves the `storage` selectors of a machine to uniquely identified disks. */
 export function dataDisks({ name, storage = [] }: MachineSpec, look: DiskLook): DataDisks {
   const { talos, nodeAddresses } = look;
   if (talos.mode !== 'configured' || talos.systemDisk === undefined)
-    return { kind: 'unclear', reason: 'does not say from which disk it runs' };
+    return { kind: 'unclear', reason: 'has not reported its system disk' };
   const own = talos.addresses.map(({ cidr }) => cidr.split('/')[0]);
   if (!nodeAddresses.some((address) => own.includes(address)))
     return {
       kind: 'unclear',
-      reason: `the node ${name} of Kubernetes is at ${nodeAddresses.join(', ') || 'no address'}, and the machine is not`,
+      reason: `Node ${name} has ${nodeAddresses.join(', ') || 'no address'} in Kubernetes, which does not match this machine`,
     };
-  // What has no transport is made of other disks, or of volumes.
+  // A device without a transport is virtual: it is built on other disks or on volumes.
   const physical = talos.disks.filter(({ transport }) => transport !== undefined);
   const named = storageDisks(storage, physical);
   const unread = named.find(({ isUnprobed }) => isUnprobed === true);
-  if (unread !== undefined) return { kind: 'unclear', reason: `Talos has not read yet what is on ${unread.path}` };
+  if (unread !== undefined) return { kind: 'unclear', reason: `Talos has not probed ${unread.path} yet` };
   const disks: DataDisk[] = [];
   const reasons = [
-    ...(storage.length === 0 ? ['the rack file names no disk for data'] : []),
+    ...(storage.length === 0 ? ['the rack file selects no data disks'] : []),
     ...storage
       .filter((wish) => storageDisks([wish], physical).length === 0)
-      .map((wish) => `no disk fits storage (${renderWish(wish)})`),
+      .map((wish) => `no disk matches the storage selector (${renderWish(wish)})`),
   ];
   for (const disk of named) {
     const id = idOf(disk, talos.disks);
     const why = obstacles.map((obstacle) => obstacle(disk, look)).find((one) => one !== undefined);
     if (id !== undefined && why === undefined) disks.push({ disk, id });
     else {
-      const nameless = 'has no serial or WWID of its own, so nobody can name it';
-      reasons.push(`${disk.path} (${id ?? 'nameless'}) ${why ?? nameless}`);
+      const nameless = 'has no unique serial or WWID, so it cannot be identified';
+      reasons.push(`${disk.path} (${id ?? 'no ID'}) ${why ?? nameless}`);
     }
   }
   return { kind: 'known', disks, reasons };
 }
 
-/** What keeps everybody from writing a disk; the first that holds is told. */
+/** Conditions under which a disk must never be written. The first match is reported. */
 const obstacles: readonly ((disk: Disk, look: DiskLook) => string | undefined)[] = [
-  ({ name }, { talos }) => (name === talos.systemDisk ? 'is the disk that Talos runs from' : undefined),
+  ({ name }, { talos }) => (name === talos.systemDisk ? 'is the Talos system disk' : undefined),
   ({ transport = '' }) =>
-    ['usb', 'mmc', 'iscsi'].includes(transport) ? `is attached by ${transport}, and may go away` : undefined,
+    ['usb', 'mmc', 'iscsi'].includes(transport) ? `is attached by ${transport} and may be disconnected` : undefined,
   ({ wwid = '' }, { elsewhere }) =>
-    elsewhere.has(wwid) ? 'is shown by another machine, too: both would write on it' : undefined,
-  ({ readOnly }) => (readOnly ? 'can only be read' : undefined),
+    elsewhere.has(wwid) ? 'is also attached to another machine; both would write to it' : undefined,
+  ({ readOnly }) => (readOnly ? 'is read-only' : undefined),
 ];

@@ -3,9 +3,9 @@ import { defineFault } from '../../../core/fault.ts';
 export const noDataDisks = defineFault<{ rack: string }>('agent/no-data-disks', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `No installed machine of ${rack} has disks for data`,
+  title: ({ rack }) => `No installed machine of ${rack} has data disks`,
   state: () => 'Nothing was started.',
-  remedy: () => 'Name them in the rack file, under storage of a machine or of its class.',
+  remedy: () => 'Select data disks in the rack file, under storage of a machine or its class.',
 });
 
 interface Kept {
@@ -16,22 +16,23 @@ interface Kept {
 export const disksInUse = defineFault<Kept>('agent/disks-in-use', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reasons }) => `The disks for data of ${name} are not wiped: ${reasons.join('; ')}`,
+  title: ({ name, reasons }) => `Cannot wipe the data disks of ${name}: ${reasons.join('; ')}`,
   state: ({ name }) => `Nothing was written on ${name}.`,
-  remedy: () => 'End what uses them, or name other disks under storage. Then run the same command again.',
+  remedy: () => 'Stop whatever uses them, or select other disks under storage. Then run the same command again.',
 });
 
 export const disksHoldMore = defineFault<Kept>('agent/disks-hold-more', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reasons }) => `The disks of ${name} hold something that was not shown to you: ${reasons.join('; ')}`,
+  title: ({ name, reasons }) =>
+    `The disks of ${name} hold data that was not in the approved plan: ${reasons.join('; ')}`,
   state: ({ name }) => `Nothing was written on ${name}.`,
-  remedy: () => 'Run the same command again: what is there now is shown and asked for.',
+  remedy: () => 'Run the same command again to review and confirm the current contents.',
 });
 
 export const disksNotEmptied = defineFault<Kept>('agent/disks-not-emptied', {
   kind: 'operator',
-  title: ({ name, reasons }) => `The disks for data of ${name} are not empty: ${reasons.join('; ')}`,
-  state: () => 'What was made of them may be taken apart by half; no other disk was written.',
-  remedy: () => 'See to what is named, and run the same command again: it goes on with what is left.',
+  title: ({ name, reasons }) => `The data disks of ${name} are still not empty: ${reasons.join('; ')}`,
+  state: () => 'Volume groups or arrays on them may be partly removed. No other disk was written.',
+  remedy: () => 'Fix the problems above and run the same command again; it wipes what is left.',
 });

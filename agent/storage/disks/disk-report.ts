@@ -1,13 +1,14 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../../core/values/plural.ts';
 import type { NodeAgent } from '../node-agent/node-agent.ts';
 
-/** A disk as it speaks of itself; or the memory of a machine, or a machine whose agent said nothing. */
+/** The health of one disk, of a machine's memory, or of a node agent that did not respond. */
 export interface DiskLine {
   readonly machine: string;
   /** `/dev/sda`, `array md0`, `memory`, or `agent`. */
   readonly what: string;
-  /** Talos does not tell that of SATA and SAS disks. */
+  /** Talos does not report the serial of SATA and SAS disks. */
   readonly serial?: string | undefined;
   readonly wwid?: string | undefined;
   readonly model?: string | undefined;
@@ -15,7 +16,7 @@ export interface DiskLine {
   readonly troubles: readonly string[];
 }
 
-/** How well the disks and the memory of these machines are, what is in trouble first. A machine that does not answer is a trouble. */
+/** Reports the disk and memory health of these machines, problems first. An unreachable machine is a problem. */
 export async function readDiskReport(
   machines: readonly Pick<MachineSpec, 'name'>[],
   agent: Pick<NodeAgent, 'examine'>,
@@ -30,8 +31,8 @@ async function linesOf(machine: string, agent: Pick<NodeAgent, 'examine'>): Prom
     const { disks, groups, memory } = await agent.examine(machine);
     const { corrected = 0, uncorrected = 0 } = memory ?? {};
     const troubles = [
-      ...(uncorrected > 0 ? [`has lost data ${uncorrected} times`] : []),
-      ...(corrected > 0 ? [`has corrected ${corrected} errors since the machine was started`] : []),
+      ...(uncorrected > 0 ? [`has ${plural(uncorrected, 'uncorrected error')} since boot`] : []),
+      ...(corrected > 0 ? [`has ${plural(corrected, 'corrected error')} since boot`] : []),
     ];
     return [
       ...disks.map(({ path, ...disk }) => ({ machine, what: path, ...disk })),
@@ -40,7 +41,7 @@ async function linesOf(machine: string, agent: Pick<NodeAgent, 'examine'>): Prom
     ];
   } catch (thrown) {
     const fault = faultFrom(thrown);
-    // It would be the same for each machine, or for a reason of ours.
+    // Other kinds of fault are not specific to this machine: they are configuration errors or bugs.
     if (fault.kind !== 'environment') throw fault;
     return [{ machine, what: 'agent', troubles: [fault.message] }];
   }

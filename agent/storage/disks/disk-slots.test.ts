@@ -4,7 +4,7 @@ import { resolveDisk } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { storageApply } from '../pools/run-storage-apply.ts';
 
-it('names the slot whose disk is gone, and takes the next one there once it is empty', async () => {
+it('reports the slot of a missing disk and uses its replacement once that is empty', async () => {
   const rack = new StorageRack({
     pools: [{ mirror: true, disks: [{ slot: 'bay-a1' }, { slot: 'bay-b2' }] }],
     nodes: 1,
@@ -12,7 +12,7 @@ it('names the slot whose disk is gone, and takes the next one there once it is e
   expect(await rack.run(storageApply)).toBe('done');
   const disks = rack.disksOf('n1');
   disks.pop();
-  expect(await rack.run(storageApply)).toContain('no disk fits storage (slot bay-b2)');
+  expect(await rack.run(storageApply)).toContain('no disk matches the storage selector (slot bay-b2)');
   const next = emptyDisk('b2new');
   next.joinGroup('old');
   disks.push(next);
@@ -26,7 +26,7 @@ it.each([
   ['bay-2', 'one'],
   ['bay-1', 'none'],
   [undefined, 'none'],
-])('keeps an install out of bay-1: of a disk in %s it finds %s', (slot, kind) => {
+])('keeps the install off data slot bay-1: a disk in %s gives %s', (slot, kind) => {
   const disk = { name: 'sda', serial: 'A', transport: 'sata', slot } as Disk;
   expect(resolveDisk({ transport: 'sata', except: [{ slot: 'bay-1' }] }, [disk]).kind).toBe(kind);
 });

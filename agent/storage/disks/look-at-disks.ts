@@ -11,7 +11,7 @@ export interface MachineLook extends DiskLook {
   readonly linstor: NodeDisks | undefined;
 }
 
-/** Asks a machine, Kubernetes and LINSTOR for its disks, each now. */
+/** Returns a function that reads a machine's current disks from Talos, Kubernetes and LINSTOR. */
 export function diskLook({
   cluster,
   options,
@@ -33,7 +33,10 @@ export function diskLook({
   };
 }
 
-/** A disk in a shelf or a SAN may be cabled to several machines, and looks empty to each. */
+/**
+ * Lists the WWIDs that other machines report. A disk in a shelf or SAN may be attached to several machines and look
+ * empty to each.
+ */
 function wwidsBeside({ links }: TalosObservation, { machines }: Rack): ReadonlySet<string> {
   const own = links.map(({ mac }) => mac);
   const others = [...machines.values()].filter(({ macs }) => !macs.some((mac) => own.includes(mac)));

@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { storageDisks } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { type DataDisks, type DiskLook, dataDisks } from './data-disks.ts';
 
-/** The disks of one pool of a machine: none that another pool fits, too, and for a mirror pairs. Pure. */
+/** Resolves the disks of one pool. Refuses disks that also match another pool, and a wrong disk count for a mirror. */
 export function poolDisks(entry: MachineSpec, pool: PoolSpec, look: DiskLook): DataDisks {
   const known = dataDisks({ ...entry, storage: pool.disks }, look);
   if (known.kind === 'unclear') return known;
@@ -11,13 +11,15 @@ export function poolDisks(entry: MachineSpec, pool: PoolSpec, look: DiskLook): D
   const shared = poolsOf(entry)
     .filter(({ name }) => name !== pool.name)
     .flatMap((other) =>
-      storageDisks(other.disks, disks).map(({ path }) => `${path} fits both ${pool.name} and ${other.name}`),
+      storageDisks(other.disks, disks).map(
+        ({ path }) => `${path} matches both pool ${pool.name} and pool ${other.name}`,
+      ),
     );
   return { ...known, reasons: [...known.reasons, ...shared, ...(pool.mirror ? whyNoMirror(pool, disks.length) : [])] };
 }
 
 function whyNoMirror({ name, kind }: PoolSpec, disks: number): readonly string[] {
-  if (kind === 'zfs') return disks % 2 === 0 ? [] : [`the mirror ${name} needs pairs of disks, and has ${disks}`];
-  // LVM mends only a whole half: of a larger mirror, one dead disk could not be replaced by one new disk.
-  return disks === 2 ? [] : [`the mirror ${name} of LVM needs exactly two disks, and has ${disks}`];
+  if (kind === 'zfs') return disks % 2 === 0 ? [] : [`mirrored pool ${name} needs pairs of disks but has ${disks}`];
+  // LVM repairs only a whole mirror leg. With more than two disks, one new disk could not replace one failed disk.
+  return disks === 2 ? [] : [`mirrored LVM pool ${name} needs exactly two disks but has ${disks}`];
 }

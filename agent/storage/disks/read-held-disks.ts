@@ -7,20 +7,23 @@ import { type DataDisk, dataDisks } from './data-disks.ts';
 import type { MachineLook } from './look-at-disks.ts';
 
 export interface HeldDataDisk extends DataDisk {
-  /** What the node agent found. */
+  /** The contents that the node agent found. */
   readonly held: HeldDisk;
 }
 
 export type HeldDisks =
-  /** It may be known later. */
+  /** Not known yet; a later read may tell. */
   | { readonly kind: 'unclear'; readonly reason: string }
-  /** The disks are, or may be, those of these pools, so that nothing on them is old. */
+  /** The disks belong, or may belong, to these active pools, so their contents are not leftovers. */
   | { readonly kind: 'pooled'; readonly pools: readonly string[] }
   | { readonly kind: 'refused'; readonly reasons: readonly string[] }
-  /** Nobody uses these disks for data, and each holds something; none when all are empty. */
+  /** Unused data disks that have contents. Empty when all disks are blank. */
   | { readonly kind: 'known'; readonly disks: readonly HeldDataDisk[] };
 
-/** Which disks for data of a machine hold something that could be wiped now. Changes nothing. Faults: those of `NodeAgent`. */
+/**
+ * Finds the data disks of a machine that have contents which can be wiped now. Read-only. Throws the faults of
+ * `NodeAgent`.
+ */
 export async function readHeldDisks(
   entry: MachineSpec,
   look: MachineLook,
@@ -31,7 +34,7 @@ export async function readHeldDisks(
   const pools = look.linstor?.pools.filter(({ node }) => node === name) ?? [];
   const wanted = poolsOf(entry);
   const missing = wanted.filter((one) => pools.every((pool) => pool.name !== one.name));
-  // Nobody can tell the disks of a pool whose group is not known, or that the rack file does not have.
+  // The disks of a pool cannot be determined if its volume group is unknown or the pool is not in the rack file.
   const isUnknown = pools.some((pool) => pool.group === undefined || wanted.every((one) => one.name !== pool.name));
   if (isUnknown || missing.length === 0) return { kind: 'pooled', pools: pools.map((pool) => pool.name) };
   const known = dataDisks({ ...entry, storage: missing.flatMap(({ disks }) => disks) }, look);
@@ -46,7 +49,7 @@ export async function readHeldDisks(
     .map((disk) => disk.name);
   if (all.disks.length < names.length) return { kind: 'refused', reasons: all.obstacles };
   if (old.length === 0) return { kind: 'pooled', pools: [...new Set(all.disks.flatMap(({ groups }) => groups))] };
-  // That a pool is in use is not in the way of the disks beside it.
+  // Inspect again without the disks of active pools: those are in use, which must not block wiping the others.
   const { disks, obstacles } = old.length === names.length ? all : await agent.look(name, old, signal);
   if (obstacles.length > 0) return { kind: 'refused', reasons: obstacles };
   return {
@@ -58,7 +61,7 @@ export async function readHeldDisks(
   };
 }
 
-/** As the node agent is told of a disk. */
+/** Converts a disk ID to the form that the node agent protocol uses. */
 export const diskNameOf = (id: DiskId): DiskName =>
   id.startsWith('serial ') ? { serial: id.slice('serial '.length) } : { wwid: id.slice('wwid '.length) };
 

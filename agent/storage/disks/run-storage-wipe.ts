@@ -17,13 +17,13 @@ import { type PlannedDisks, viewDataDisks } from './view-data-disks.ts';
 import { type WipeDisks, wipeDisks } from './wipe-disks.ts';
 
 export interface StorageWipeOptions extends RackOptions {
-  /** Names in the rack file; none: all machines that have disks for data. */
+  /** Machine names from the rack file. Empty means all machines with data disks. */
   readonly only: readonly string[];
   readonly approval: Approval;
   readonly answerTimeout: Millis;
 }
 
-/** Whatever is on the disks for data of machines of the cluster is taken apart and wiped, after the name of each was typed. Never throws. */
+/** Wipes the data disks of cluster machines, after the operator has typed each machine's name. Never throws. */
 export const runStorageWipe = (options: StorageWipeOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, storageWipe);
 
@@ -47,7 +47,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
 
       for (const [name, disks] of found)
         if (disks.kind === 'pooled') {
-          const reason = `${name} is left as it is: its disks may be those of the pool ${disks.pools.join(', ')}.`;
+          const reason = `Skipping ${name}: its disks may belong to pool ${disks.pools.join(', ')}.`;
           rack.options.emit({ type: 'plan.doubted', reason });
         }
       const planned = machines.flatMap((entry) => plannedWipe(entry, found.get(entry.name)));
@@ -55,7 +55,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
       const plan = planned.map(({ entry, disks }) => wipeDisks({ ...deps, entry, approved: disks }));
       const view = await viewDataDisks(rack, planned, plan, {
         check: 'data-disks-unused',
-        hint: 'No disk is wiped that somebody uses.',
+        hint: 'Disks that are in use are never wiped.',
       });
       const names = wiped.map(({ entry }) => entry.name);
       return {
@@ -68,13 +68,13 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
         ask: () => askApproval(view, names, approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `the disks for data of ${names.join(', ')} are empty`,
+        done: `the data disks of ${names.join(', ')} are wiped`,
         next: 'rackwright storage apply',
       };
     },
   });
 
-/** Before there is a plan: the node agent has said what is on the disks. */
+/** A read-only step that runs before planning: the node agent reports the contents of the disks. */
 const readDisks = (
   entry: MachineSpec,
   { look, agent }: Pick<WipeDisks, 'look' | 'agent'>,
@@ -82,7 +82,7 @@ const readDisks = (
   tell: (disks: HeldDisks) => void,
 ): Step => ({
   id: `held-disks/${entry.name}`,
-  title: `The node agent says what is on the disks of ${entry.name}`,
+  title: `Inspect the data disks of ${entry.name}`,
   machine: entry.name,
   after: [],
   timeout,
@@ -99,7 +99,10 @@ interface PlannedWipe extends PlannedDisks {
   readonly disks: readonly HeldDataDisk[];
 }
 
-/** None for a machine whose disks are empty. The operator sees what the node agent found, which is more than Talos tells. */
+/**
+ * Plans the wipe of one machine; empty if its disks are blank. Shows the node agent's findings, which are more detailed
+ * than those of Talos.
+ */
 function plannedWipe(entry: MachineSpec, found: HeldDisks | undefined): readonly PlannedWipe[] {
   if (found?.kind === 'refused') return [{ entry, disks: [], reasons: found.reasons }];
   if (found?.kind !== 'known' || found.disks.length === 0) return [];

@@ -9,12 +9,15 @@ import type { DataDisk } from './data-disks.ts';
 
 export interface PlannedDisks {
   readonly entry: MachineSpec;
-  /** Those that are written; none when there are reasons against it. */
+  /** The disks that will be written. Empty when `reasons` is not. */
   readonly disks: readonly DataDisk[];
   readonly reasons: readonly string[];
 }
 
-/** The plan with every disk for data that is written, and why those of a machine are not: as a check of this id that failed. */
+/**
+ * Builds the plan view with every data disk that will be written. A machine's refused disks appear as a failed check
+ * with the given id.
+ */
 export async function viewDataDisks(
   { options, watch }: Pick<OpenRack, 'options' | 'watch'>,
   machines: readonly PlannedDisks[],
@@ -29,7 +32,7 @@ export async function viewDataDisks(
       hint,
     }),
   );
-  // One pool of a machine may be made although another one is not.
+  // One pool of a machine may be created even though another is refused.
   const isWritten = (machine: MachineSpec) =>
     machines.some(({ entry, disks }) => entry === machine && disks.length > 0);
   const blocked = new Map(held.filter(({ entry }) => !isWritten(entry)).map(({ entry }) => [entry.name, [check]]));

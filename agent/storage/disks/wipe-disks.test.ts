@@ -14,7 +14,7 @@ const { signal } = new AbortController();
 const past = { uncertain: false, confirmed: false };
 const about = { model: '', sizeBytes: 2n ** 40n, transport: 'nvme', rotational: false };
 
-/** The machine n1 with an old volume group on its one disk for data. */
+/** Machine n1 with a leftover volume group on its only data disk. */
 function machine(pools: readonly string[] = []) {
   const disk = new SimDisk({
     ...{ ...about, name: 'nvme1n1', path: '/dev/nvme1n1', serial: 'OLD' },
@@ -46,7 +46,7 @@ function machine(pools: readonly string[] = []) {
 }
 
 describe('wipeDisks', () => {
-  it('takes the old volume group apart, wipes the disk, and is done when the agent finds nothing there', async () => {
+  it('removes the volume group, wipes the disk and is done once the agent finds it empty', async () => {
     const { disk, look, agent, held } = machine();
     const approved = await held();
     expect(approved).toMatchObject([
@@ -58,7 +58,7 @@ describe('wipeDisks', () => {
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });
 
-  it('wipes nothing that was put there after the operator had looked', async () => {
+  it('does not wipe contents that appeared after approval', async () => {
     const { disk, look, agent, held } = machine();
     const step = wipeDisks({ entry, approved: await held(), look, agent });
     const more: Signature = { partition: 0, name: 'ext4' };
@@ -66,7 +66,7 @@ describe('wipeDisks', () => {
     await expect(step.check(past, signal)).rejects.toMatchObject({ code: 'agent/disks-hold-more' });
   });
 
-  it('takes no pool of LINSTOR for something old, also when that was made a moment ago', async () => {
+  it('does not wipe a LINSTOR pool, even one that was just created', async () => {
     const approved = await machine().held();
     const pooled = machine(['data']);
     expect(await pooled.held()).toEqual([]);

@@ -9,18 +9,18 @@ import { diskNameOf, type HeldDataDisk, readHeldDisks } from './read-held-disks.
 
 export interface WipeDisks {
   readonly entry: MachineSpec;
-  /** What the operator was shown, and agreed to lose. */
+  /** The disks and contents that the operator agreed to destroy. */
   readonly approved: readonly HeldDataDisk[];
-  /** Reads machine, node and LINSTOR now. */
+  /** Reads the current state from Talos, Kubernetes and LINSTOR. */
   readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<MachineLook>;
   readonly agent: Pick<NodeAgent, 'look' | 'empty'>;
 }
 
-/** The disks for data of a machine hold nothing any more. Old volume groups and arrays are taken apart before. */
+/** Wipes the data disks of a machine, after removing leftover volume groups and arrays. */
 export const wipeDisks = ({ entry, approved, look, agent }: WipeDisks): Step =>
   defineStep<readonly HeldDataDisk[]>({
     id: `wipe-disks/${entry.name}`,
-    title: `The disks for data of ${entry.name} are empty`,
+    title: `Wipe the data disks of ${entry.name}`,
     machine: entry.name,
     after: [],
     timeout: minutes(60),
@@ -30,7 +30,7 @@ export const wipeDisks = ({ entry, approved, look, agent }: WipeDisks): Step =>
       const now = await readHeldDisks(entry, await look(entry, signal), agent, signal);
       if (now.kind === 'unclear') return blocked(now.reason);
       if (now.kind === 'pooled')
-        throw disksInUse({ name, reasons: [`they may be those of the pool ${now.pools.join(', ')}`] });
+        throw disksInUse({ name, reasons: [`they may belong to pool ${now.pools.join(', ')}`] });
       if (now.kind === 'refused') throw disksInUse({ name, reasons: now.reasons });
       if (now.disks.length === 0) return done;
       const shown = marksOf(approved);
@@ -55,7 +55,7 @@ export const wipeDisks = ({ entry, approved, look, agent }: WipeDisks): Step =>
 
 const marksOf = (disks: readonly HeldDataDisk[]) => disks.flatMap(({ held }) => held.marks);
 
-/** A pool without volumes looks like an old volume group that nobody uses. */
+/** Guards against wiping a LINSTOR pool: without volumes it looks like an unused leftover volume group. */
 const noPool = (entry: MachineSpec, look: WipeDisks['look']): Gate<readonly HeldDataDisk[]> => ({
   id: 'no-pool',
   title: 'LINSTOR has no pool on these disks',
@@ -66,7 +66,7 @@ const noPool = (entry: MachineSpec, look: WipeDisks['look']): Gate<readonly Held
     return linstor?.pools.some(
       ({ node, group }) => node === entry.name && (group === undefined || groups.includes(group)),
     )
-      ? wait('LINSTOR has a pool there now')
+      ? wait('LINSTOR now has a pool on these disks')
       : pass;
   },
 });

@@ -2,27 +2,26 @@ import type { KubeObject } from '../../../cluster/index.ts';
 import type { Order } from '../../../core/node-agent/protocol.ts';
 
 /**
- * The pod in which the node agent carries out one order on a node. Its name is that of the node, so that there is never a second one.
- * Pure.
+ * Builds the pod that runs one node agent command. It is named after the node, so that two cannot run there at once.
  */
 export const agentPod = (node: string, image: string, order: Order): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: {
-    // Talos lets in privileged pods here.
+    // Talos admits privileged pods in kube-system.
     ...{ name: `rackwright-node-agent.${node}`, namespace: 'kube-system' },
     labels: { 'app.kubernetes.io/name': 'rackwright-node-agent', 'app.kubernetes.io/managed-by': 'rackwright' },
   },
   spec: {
-    // Past the scheduler: to a node that is cordoned, too.
+    // Bypasses the scheduler, so the pod also runs on a cordoned node.
     nodeName: node,
     restartPolicy: 'Never',
     automountServiceAccountToken: false,
     enableServiceLinks: false,
     tolerations: [{ operator: 'Exists' }],
-    // To say where a disk is mounted, and to hear DRBD.
+    // Needed to see the host's mounts and to query DRBD.
     ...{ hostPID: true, hostNetwork: true },
-    // Nobody is left to end it when this computer is gone.
+    // Ends the pod even if the computer that started it is gone.
     activeDeadlineSeconds: order.do === 'arrange' ? 3 * 24 * 3600 : 1800,
     containers: [
       {

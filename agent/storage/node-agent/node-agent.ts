@@ -21,27 +21,27 @@ import { agentPod } from './agent-pod.ts';
 import { type NodeReport, nodeReport } from './node-report.ts';
 
 /**
- * What the agent on a node does for us, each time in a pod of its own. Faults: `agent/no-node-agent`, `agent/node-agent-failed`, those of
- * `runPod`.
+ * Client for the node agent. Each call runs in its own pod. Faults: `agent/no-node-agent`, `agent/node-agent-failed`
+ * and those of `runPod`.
  */
 export interface NodeAgent {
-  /** What these disks hold, and what is in the way of emptying them. Writes nothing. */
+  /** Reports the contents of these disks and what prevents wiping them. Read-only. */
   look(node: string, disks: readonly DiskName[], signal?: AbortSignal): Promise<DisksAnswer>;
-  /** Cannot be undone. `approved`: the `marks` that the operator was shown. */
+  /** Wipes the disks, irreversibly. `approved` holds the `marks` that the operator was shown. */
   empty(
     node: string,
     disks: readonly DiskName[],
     approved: readonly string[],
     signal?: AbortSignal,
   ): Promise<DisksAnswer>;
-  /** How the disks of a pool differ from these. Writes nothing. */
+  /** Compares the disks of a pool with these. Read-only. */
   compare(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<PoolAnswer>;
-  /** Makes the pool lie on exactly these disks: copying a large one takes hours. */
+  /** Changes the pool to use exactly these disks. Moving the data of a large disk takes hours. */
   arrange(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<PoolAnswer>;
-  /** Whether the pool is there, or could be made. Writes nothing. */
+  /** Reports whether the pool exists or could be created. Read-only. */
   survey(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<SurveyAnswer>;
   make(node: string, pool: NodePool, disks: readonly DiskName[], signal?: AbortSignal): Promise<SurveyAnswer>;
-  /** What DRBD says there. */
+  /** Reads the DRBD state on the node. */
   listen(node: string, signal?: AbortSignal): Promise<EndsAnswer>;
   link(node: string, link: Link, signal?: AbortSignal): Promise<EndsAnswer>;
   examine(node: string, signal?: AbortSignal): Promise<NodeReport>;
@@ -50,16 +50,17 @@ export interface NodeAgent {
 const noNodeAgent = defineFault<{ rack: string }>('agent/no-node-agent', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `The rack file of ${rack} names no image of the node agent, which is asked for this`,
+  title: ({ rack }) => `This operation needs the node agent, but the rack file of ${rack} sets no nodeAgent image`,
   state: () => 'Nothing was started on any machine.',
-  remedy: () => 'npm run package makes it. Put it into a registry of yours, and its name under nodeAgent.',
+  remedy: () => 'Build the image with npm run package, push it to your registry, and set nodeAgent to its name.',
 });
 
 const agentFailed = defineFault<{ node: string; why: string }>('agent/node-agent-failed', {
   kind: 'environment',
-  title: ({ node, why }) => `The node agent on ${node} did not carry out its order: ${why}`,
-  state: ({ node }) => `What is on the disks of ${node} has to be looked at anew.`,
-  remedy: () => 'Run the same command again. If it stays so, see that the image is of this version of Rackwright.',
+  title: ({ node, why }) => `The node agent on ${node} failed: ${why}`,
+  state: ({ node }) => `The state of the disks of ${node} is unknown until they are inspected again.`,
+  remedy: () =>
+    'Run the same command again. If it keeps failing, check that the image matches this version of Rackwright.',
 });
 
 export function nodeAgent(
@@ -67,7 +68,7 @@ export function nodeAgent(
   kube: UseKube,
   clock: Pick<Clock, 'sleep' | 'monotonic'>,
 ): NodeAgent {
-  // Two orders for one node would take each other's pod for one that was left behind.
+  // Commands are queued per node: two at once would each mistake the other's pod for a leftover.
   const lastOrders = new Map<string, Promise<unknown>>();
   const give = async <Answer extends z.ZodType>(
     node: string,
@@ -100,7 +101,7 @@ export function nodeAgent(
 
 const failure = z.object({ failed: z.string() });
 
-/** Its answer is the last line; a Node may have warned of something before. */
+/** Parses the response, which is the last JSON line. Node.js may print warnings before it. */
 function lastObject(printed: string): unknown {
   const line = printed.split('\n').findLast((one) => one.startsWith('{')) ?? '';
   try {

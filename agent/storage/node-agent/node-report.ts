@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What is read of the agent's answer to `examine` (node-agent/health/examine-node.ts). */
+/** The fields read from the agent's response to `examine` (see `NodeHealth`). */
 export const nodeReport = z.object({
   disks: z.array(
     z.object({
@@ -13,7 +13,7 @@ export const nodeReport = z.object({
     }),
   ),
   groups: z.array(z.object({ what: z.string(), troubles: z.array(z.string()) })),
-  /** Errors since the machine was started. */
+  /** Error counts since boot. */
   memory: z.object({ corrected: z.number(), uncorrected: z.number() }).optional(),
 });
 export type NodeReport = z.infer<typeof nodeReport>;

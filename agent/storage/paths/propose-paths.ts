@@ -11,6 +11,7 @@ import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isInSubnet } from '../../../core/values/ipv4.ts';
 import { minutes } from '../../../core/values/millis.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
@@ -18,15 +19,16 @@ import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
 const noAddress = defineFault<{ name: string; why: string }>('agent/no-replication-address', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, why }) => `${name} cannot exchange copies over storage.network: ${why}`,
-  state: () => 'No pool was made, and no volume goes another way than before.',
+  title: ({ name, why }) => `${name} cannot replicate over storage.network: ${why}`,
+  state: () => 'No pool was created, and no replication path was changed.',
   remedy: () =>
-    'Give it one address there that stays, under network.vlans or network.links, and run the same command again.',
+    'Give it exactly one static address in that subnet, under network.vlans or network.links, and run the same command again.',
 });
 
 /**
- * What makes these machines exchange copies over `storage.network`. Two that share a volume already keep their way, which is told: a
- * network that nobody has tried would cut all copies off at once. Fault `agent/no-replication-address`.
+ * Plans the LINSTOR paths that make these machines replicate over `storage.network`. Pairs that already share a volume
+ * keep their path, with a warning: switching to an untested network could disconnect all replicas at once. Fault
+ * `agent/no-replication-address`.
  */
 export async function proposePaths(
   { cluster: { kube }, options, watch }: OpenRack,
@@ -50,18 +52,20 @@ export async function proposePaths(
   if (kept.length > 0)
     options.emit({
       type: 'plan.doubted',
-      reason: `These share volumes already, and are not moved to ${subnet}: ${kept.join('; ')}.`,
+      reason: `These nodes already share volumes and are not moved to ${subnet}: ${kept.join('; ')}.`,
     });
   if (orders.length === 0) return [];
   return [
     defineStep<readonly LinstorOrder[]>({
       id: 'replication-paths',
-      title: `Copies are exchanged over ${subnet}`,
+      title: `Configure DRBD replication over ${subnet}`,
       after: [],
       timeout: minutes(60),
       async check(_past, signal) {
         const { orders: found } = await kube((client) => readMissing(client, addresses, signal));
-        return found.length === 0 ? done : todo(`LINSTOR lacks ${found.length} addresses and paths`, { found });
+        return found.length === 0
+          ? done
+          : todo(`${plural(found.length, 'interface or path', 'interfaces or paths')} missing in LINSTOR`, { found });
       },
       apply: (found, signal) =>
         kube(async (client) => {
@@ -77,7 +81,8 @@ async function readMissing(client: KubeClient, addresses: ReadonlyMap<string, st
   for (const [name, address] of addresses) {
     const known = paths.addresses.get(name);
     if (known === undefined) orders.push(linstorOrders.addAddress(name, address));
-    else if (known !== address) throw noAddress({ name, why: `LINSTOR knows it as ${known}, and it has ${address}` });
+    else if (known !== address)
+      throw noAddress({ name, why: `LINSTOR has the address ${known} for it, but the machine has ${address}` });
   }
   const kept: string[] = [];
   const names = [...new Set([...addresses.keys(), ...paths.addresses.keys()])];

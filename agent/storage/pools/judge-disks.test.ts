@@ -10,7 +10,7 @@ const running = { ...inMaintenance, mode: 'configured', address: '', links: [], 
 const addresses = [{ link: 'eth0', cidr: '10.0.0.1/24' }];
 const nodes = [{ name: 'n1', connection: 'ONLINE', flags: [] }];
 
-it('calls a disk taken at once, but not while LINSTOR may still make the pool of an earlier run', async () => {
+it('refuses a non-empty disk at once, unless LINSTOR may still be creating the pool of an earlier run', async () => {
   const clock = new VirtualClock();
   const told: string[] = [];
   const stepOf = (wasAsked: boolean) =>
@@ -26,7 +26,10 @@ it('calls a disk taken at once, but not while LINSTOR may still make the pool of
     step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
   expect([await check(), told]).toEqual([{ kind: 'done' }, ['refused']]);
   const again = stepOf(true);
-  expect(await check(again)).toMatchObject({ kind: 'blocked', reason: expect.stringContaining('at work') as string });
+  expect(await check(again)).toMatchObject({
+    kind: 'blocked',
+    reason: expect.stringContaining('still be creating') as string,
+  });
   await clock.sleep(minutes(2));
   expect([await check(again), told]).toEqual([{ kind: 'done' }, ['refused', 'refused']]);
 });

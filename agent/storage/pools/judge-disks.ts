@@ -7,18 +7,20 @@ import { atWork, stillAtWork } from './still-at-work.ts';
 
 export interface JudgeDisks extends MachinePool, Pick<MakePool, 'look' | 'clock'> {
   readonly timeout: Millis;
-  /** An earlier run has asked LINSTOR for the pool, and did not see how that ended. */
+  /** An earlier run requested the pool from LINSTOR and did not see the result. */
   readonly wasAsked: boolean;
   readonly tell: (verdict: PoolVerdict) => void;
 }
 
-/** Before there is a plan: Talos and LINSTOR have said of a machine whether it has its pool, or could. */
+/**
+ * A read-only step that runs before planning: asks Talos and LINSTOR whether a machine has its pool or can create it.
+ */
 export function judgeDisks({ look, clock, timeout, wasAsked, tell, ...wanted }: JudgeDisks): Step {
   const { entry, pool } = wanted;
   const isAtWork = stillAtWork(clock);
   return {
     id: stepIdOf('disks', wanted),
-    title: `${entry.name} says what is on the disks for its pool ${pool.name}`,
+    title: `Inspect the disks for pool ${pool.name} on ${entry.name}`,
     machine: entry.name,
     after: [],
     timeout,
@@ -26,7 +28,7 @@ export function judgeDisks({ look, clock, timeout, wasAsked, tell, ...wanted }: 
     async check(_past, signal) {
       const verdict = judgePool(wanted, await look(wanted, signal));
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
-      // A pool that is half made looks like a disk that holds something.
+      // A partly created pool looks like a non-empty disk.
       if (verdict.kind === 'refused' && wasAsked && isAtWork()) return blocked(atWork);
       tell(verdict);
       return done;

@@ -15,7 +15,7 @@ const free = (name: string) => ({ path: `/dev/${name}`, sizeBytes: 2_000 });
 const node = { name: 'n1', connection: 'ONLINE', flags: [] };
 const pool = { name: 'data', node: 'n1', kind: 'LVM_THIN', freeBytes: 9, totalBytes: 9, problems: [] };
 
-/** A machine whose system is on `a`, with `b` and `c` for data. */
+/** A machine with system disk `a` and data disks `b` and `c`. */
 const judge = (
   disks: readonly Disk[] = [disk('a'), disk('b'), disk('c')],
   linstor: Partial<NodeDisks> = {},
@@ -45,7 +45,7 @@ const judge = (
 const refuses = (reason: RegExp) => ({ kind: 'refused', reasons: [expect.stringMatching(reason) as string] });
 
 describe('judgePool', () => {
-  it('takes all disks that storage fits, each by its own serial or WWID', () => {
+  it('selects every matching disk and identifies it by serial or WWID', () => {
     expect(judge()).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
     const both = { storage: [{ transport: 'sas' }] };
     const disks = [disk('a'), disk('b', { transport: 'sas' }), disk('c', { transport: 'sas' })];
@@ -54,33 +54,33 @@ describe('judgePool', () => {
 
   it.each<[string, Partial<Disk>, RegExp]>([
     ['a file system', { signatures: ['xfs'] }, /^\/dev\/c \(serial S-c\) holds xfs$/],
-    ['a partition that nobody knows', { signatures: ['unknown on c1'] }, /holds unknown on c1/],
-    ['a user', { signatures: ['used by dm-3'] }, /holds used by dm-3/],
-    ['the serial of another disk', { serial: 'S-b' }, /no disk fits storage \(serial S-c\)/],
-    ['a plug', { transport: 'usb' }, /attached by usb/],
-    ['a cable to another machine', { wwid: 'naa.5' }, /is shown by another machine, too/],
-    ['a write protection', { readOnly: true }, /can only be read/],
-    ['another size than for LINSTOR', { sizeBytes: 1_999n }, /another disk for LINSTOR: 2000 bytes/],
-  ])('makes no pool at all when one of the disks has %s', (_what, more, reason) => {
+    ['an unknown partition', { signatures: ['unknown on c1'] }, /holds unknown on c1/],
+    ['a device on top of it', { signatures: ['used by dm-3'] }, /holds used by dm-3/],
+    ['the serial of another disk', { serial: 'S-b' }, /no disk matches the storage selector \(serial S-c\)/],
+    ['a USB connection', { transport: 'usb' }, /attached by usb/],
+    ['a connection to another machine', { wwid: 'naa.5' }, /is also attached to another machine/],
+    ['write protection', { readOnly: true }, /is read-only/],
+    ['a different size in LINSTOR', { sizeBytes: 1_999n }, /different disk in LINSTOR: 2000 bytes/],
+  ])('refuses the whole pool when one disk has %s', (_what, more, reason) => {
     const { kind, reasons } = judge([disk('a'), disk('b'), disk('c', more)]) as { kind: string; reasons: string[] };
     expect(kind).toBe('refused');
     expect(reasons[0]).toMatch(reason);
   });
 
-  it('refuses what LINSTOR does not list as free, or knows by another serial', () => {
-    expect(judge(undefined, { free: [free('b')] })).toEqual(refuses(/^\/dev\/c .* is not free for LINSTOR/));
+  it('refuses a disk that LINSTOR does not list as free or lists with another serial', () => {
+    expect(judge(undefined, { free: [free('b')] })).toEqual(refuses(/^\/dev\/c .* is not listed as free by LINSTOR/));
     const other = { ...free('c'), serial: 'S-d' };
-    expect(judge(undefined, { free: [free('b'), other] })).toEqual(refuses(/another disk .* serial S-d/));
+    expect(judge(undefined, { free: [free('b'), other] })).toEqual(refuses(/different disk .* serial S-d/));
   });
 
-  it('never takes the disk that Talos runs from, also when storage fits it and it looks empty', () => {
+  it('never uses the system disk, even if it matches the selector and looks empty', () => {
     const linstor = { free: [free('a'), free('b'), free('c')] };
     expect(judge(undefined, linstor, { storage: [{ transport: 'nvme' }] })).toEqual(
-      refuses(/^\/dev\/a .* is the disk that Talos runs from/),
+      refuses(/^\/dev\/a .* is the Talos system disk/),
     );
   });
 
-  it('leaves a node with a pool as it is, and waits for one that is not well', () => {
+  it('leaves an existing pool unchanged and waits for an unhealthy one', () => {
     expect(judge(undefined, { pools: [pool] })).toEqual({ kind: 'made' });
     expect(judge(undefined, { pools: [{ ...pool, name: 'ssd' }] })).toEqual({ kind: 'other', pools: ['ssd'] });
     expect(judge(undefined, { pools: [{ ...pool, node: 'n2' }] }).kind).toBe('free');
@@ -89,14 +89,14 @@ describe('judgePool', () => {
   });
 
   it.each([
-    ['LINSTOR does not know the node', judge(undefined, { nodes: [] })],
-    ['its satellite is away', judge(undefined, { nodes: [{ ...node, connection: 'OFFLINE' }] })],
-    ['it is being emptied', judge(undefined, { nodes: [{ ...node, flags: ['EVACUATE'] }] })],
-    ['nobody has read a disk', judge([disk('a'), disk('b', { isUnprobed: true }), disk('c')])],
-    ['the node of its name is another machine', judge(undefined, {}, { nodeAddresses: ['10.0.0.2'] })],
-    ['Kubernetes does not know it', judge(undefined, {}, { nodeAddresses: [] })],
+    ['the node is not registered in LINSTOR', judge(undefined, { nodes: [] })],
+    ['its satellite is offline', judge(undefined, { nodes: [{ ...node, connection: 'OFFLINE' }] })],
+    ['it is being evacuated', judge(undefined, { nodes: [{ ...node, flags: ['EVACUATE'] }] })],
+    ['a disk has not been probed', judge([disk('a'), disk('b', { isUnprobed: true }), disk('c')])],
+    ['the Node of that name is another machine', judge(undefined, {}, { nodeAddresses: ['10.0.0.2'] })],
+    ['it has no Kubernetes Node', judge(undefined, {}, { nodeAddresses: [] })],
     ['it is in maintenance mode', judge(undefined, {}, { mode: 'maintenance' })],
-  ])('decides nothing while %s', (_what, verdict) => {
+  ])('returns unclear while %s', (_what, verdict) => {
     expect(verdict.kind).toBe('unclear');
   });
 });

@@ -8,23 +8,26 @@ import type { MachineLook } from '../disks/look-at-disks.ts';
 import { poolDisks } from '../disks/pool-disks.ts';
 import type { MachinePool } from './machine-pool.ts';
 
-/** What a machine says of its disks, and who else is asked for this pool: LINSTOR, the node agent, or both. */
+/** A machine's disks, plus what LINSTOR, the node agent or both report about this pool. */
 export interface PoolLook extends MachineLook {
   readonly survey?: SurveyAnswer;
 }
 
 export type PoolVerdict =
-  /** LINSTOR shows it with its size and without a report; a local one, the node agent. */
+  /** LINSTOR reports the pool with a size and no errors. For a local pool, the node agent reports it. */
   | { readonly kind: 'made' }
-  /** Somebody has given the node other pools. */
+  /** The node has pools that are not in the rack file. */
   | { readonly kind: 'other'; readonly pools: readonly string[] }
-  /** It may be known later. */
+  /** Not known yet; a later read may tell. */
   | { readonly kind: 'unclear'; readonly reason: string }
   | { readonly kind: 'refused'; readonly reasons: readonly string[] }
-  /** Both call each of these disks empty, or only LINSTOR is still to be told; they are all that the rack file names. */
+  /**
+   * All selected disks. Either both sources report each as empty, or the pool exists and only needs to be registered in
+   * LINSTOR.
+   */
   | { readonly kind: 'free'; readonly disks: readonly DataDisk[] };
 
-/** Whether a machine has a pool, or of which disks it may be made: of all that its selectors fit, or of none. Pure. */
+/** Decides whether a machine has a pool, or from which disks to create it: all that its selectors match, or none. */
 export function judgePool(wanted: MachinePool, look: PoolLook): PoolVerdict {
   const { entry, pool, isLocal } = wanted;
   const { linstor, survey } = look;
@@ -38,7 +41,7 @@ export function judgePool(wanted: MachinePool, look: PoolLook): PoolVerdict {
     ...known.reasons,
     ...(state === 'absent' ? whyNotFree(wanted, disks, look) : []),
     ...(state === 'used' && !isLocal
-      ? [`a pool ${pool.name} is there that LINSTOR does not know, with volumes or on other disks`]
+      ? [`pool ${pool.name} exists but is not registered in LINSTOR, and it has volumes or uses other disks`]
       : []),
     ...(survey?.obstacles ?? []),
   ];
@@ -46,7 +49,7 @@ export function judgePool(wanted: MachinePool, look: PoolLook): PoolVerdict {
   return isLocal && state !== 'absent' ? { kind: 'made' } : { kind: 'free', disks };
 }
 
-/** `undefined` when LINSTOR lacks the pool, and has nothing against it. */
+/** Returns `undefined` when LINSTOR does not have the pool and nothing there prevents creating it. */
 function judgeRegistered({ entry, pool: { name, kind } }: MachinePool, linstor: NodeDisks): PoolVerdict | undefined {
   const [trouble] = nodeTroubles(entry.name, linstor.nodes);
   if (trouble !== undefined) return { kind: 'unclear', reason: trouble };
@@ -57,11 +60,12 @@ function judgeRegistered({ entry, pool: { name, kind } }: MachinePool, linstor: 
     return others.length > 0 ? { kind: 'other', pools: others } : undefined;
   }
   if (pool.kind !== providers[kind])
-    return { kind: 'refused', reasons: [`its pool ${name} is ${pool.kind}, not ${kind}`] };
+    return { kind: 'refused', reasons: [`pool ${name} is of kind ${pool.kind}, not ${kind}`] };
   const [problem] = pool.problems;
-  if (problem !== undefined) return { kind: 'unclear', reason: `LINSTOR says of its pool ${name}: ${problem}` };
+  if (problem !== undefined)
+    return { kind: 'unclear', reason: `LINSTOR reports an error for pool ${name}: ${problem}` };
   if ((pool.totalBytes ?? 0) > 0) return { kind: 'made' };
-  return { kind: 'unclear', reason: `LINSTOR does not say yet how large its pool ${name} is` };
+  return { kind: 'unclear', reason: `LINSTOR has not reported the size of pool ${name} yet` };
 }
 
 const whyNotFree = ({ pool }: MachinePool, disks: readonly DataDisk[], look: PoolLook): readonly string[] => [
@@ -70,22 +74,22 @@ const whyNotFree = ({ pool }: MachinePool, disks: readonly DataDisk[], look: Poo
     return why === undefined ? [] : [`${disk.path} (${id}) ${why}`];
   }),
   ...(pool.mirror && new Set(disks.map(({ disk }) => disk.sizeBytes)).size > 1
-    ? [`the mirror ${pool.name} needs disks of one size`]
+    ? [`mirrored pool ${pool.name} needs disks of equal size`]
     : []),
 ];
 
-/** What keeps a disk out of a pool; the first that holds is told. */
+/** Conditions that exclude a disk from a pool. The first match is reported. */
 const obstacles: readonly ((disk: Disk, look: PoolLook) => string | undefined)[] = [
   ({ signatures }) => (signatures.length > 0 ? `holds ${signatures.join(', ')}` : undefined),
   ({ path }, { linstor }) =>
     linstor === undefined || linstor.free.some((free) => free.path === path)
       ? undefined
-      : 'is not free for LINSTOR: it has no more than 1 GB, or holds something that Talos does not know',
-  // Paths change between boots: the two have to speak of the same disk.
+      : 'is not listed as free by LINSTOR: it is 1 GB or smaller, or holds data that Talos does not recognize',
+  // Device paths change between boots, so check that Talos and LINSTOR mean the same disk.
   ({ path, sizeBytes, serial }, { linstor }) => {
     const free = linstor?.free.find((one) => one.path === path);
     const isOther = serial !== undefined && free?.serial !== undefined && free.serial !== serial;
     if (free === undefined || (BigInt(free.sizeBytes) === sizeBytes && !isOther)) return undefined;
-    return `is another disk for LINSTOR: ${free.sizeBytes} bytes${isOther ? `, serial ${free.serial}` : ''}`;
+    return `is a different disk in LINSTOR: ${free.sizeBytes} bytes${isOther ? `, serial ${free.serial}` : ''}`;
   },
 ];

@@ -6,7 +6,7 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 export interface MachinePool {
   readonly entry: MachineSpec;
   readonly pool: PoolSpec;
-  /** No LINSTOR knows of it. */
+  /** The pool is not managed by LINSTOR. */
   readonly isLocal: boolean;
 }
 
@@ -16,11 +16,14 @@ export const machinePools = (
 ): readonly MachinePool[] =>
   machines.flatMap((entry) => poolsOf(entry).map((pool) => ({ entry, pool, isLocal: storage?.driver === 'local' })));
 
-/** `pool/n1` for the usual pool, `pool/n1/fast` for another one. */
+/** Returns `pool/n1` for the default pool and `pool/n1/fast` for any other. */
 export const stepIdOf = (kind: string, { entry, pool }: MachinePool): string =>
   forPool(`${kind}/${entry.name}`, pool.name, '/');
 
-/** As the node agent is told of it. A thin pool has the name that LINSTOR gives it, or that OpenEBS looks for. */
+/**
+ * Converts a pool to the node agent's form. A thin pool gets the name that LINSTOR would give it or that OpenEBS
+ * expects.
+ */
 export function nodePoolOf({ pool: { name, kind, mirror }, isLocal }: MachinePool): NodePool {
   const group = groupOf(isLocal ? 'local' : 'linstor', name);
   return { kind, group, volume: isLocal ? `${group}_thinpool` : name, mirror, isLocal };

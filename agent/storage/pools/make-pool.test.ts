@@ -18,7 +18,7 @@ const vdb: Disk = {
 };
 const entry = { name: 'n1', role: 'worker', address: '', disk: { serial: 'D0' }, storage: [{ serial: 'D1' }] } as const;
 
-/** The machine n1 beside a LINSTOR that answers as recorded; each `run` is a process of its own with the one journal. */
+/** Machine n1 with a recorded LINSTOR. Each `run` acts as a separate process on the same journal. */
 function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) {
   const files = new MemoryFiles();
   const clock = new VirtualClock();
@@ -68,22 +68,22 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
 }
 
 describe('makePool', () => {
-  it('is done when LINSTOR shows the pool, and asks for it only once', async () => {
+  it('requests the pool once and is done when LINSTOR reports it', async () => {
     const { run, linstor } = desk();
     expect([await run(), await run(), linstor.orders]).toEqual(['pool/n1', 'pool/n1', 1]);
   });
 
-  it('makes none of another disk than the one that was shown', async () => {
+  it('refuses a disk other than the approved one', async () => {
     const { run, linstor } = desk({ approved: 'serial D9' });
     expect([await run(), linstor.orders]).toEqual(['installer/disk-changed', 0]);
   });
 
-  it.each(['ext4', 'old-lvm'] as const)('asks for nothing when LINSTOR finds %s that Talos did not', async (disk) => {
+  it.each(['ext4', 'old-lvm'] as const)('sends no request when LINSTOR finds %s that Talos missed', async (disk) => {
     const { run, linstor } = desk({ linstor: new RecordedLinstor(disk) });
     expect([await run(), linstor.orders]).toEqual(['agent/disks-not-free', 0]);
   });
 
-  it('looks once more right before it asks: something else may be at that path by then', async () => {
+  it('rechecks right before the request, because the path may point to another disk by then', async () => {
     const { run, machine, linstor } = desk();
     machine.onLook = (look) => {
       if (look === 2) machine.disk = { ...vdb, signatures: ['xfs'] };
@@ -91,19 +91,19 @@ describe('makePool', () => {
     expect([await run(), linstor.orders]).toEqual(['agent/disks-not-free', 0]);
   });
 
-  it('finds the pool of a run that was killed before it heard the answer', async () => {
+  it('finds the pool of a run that was killed before the response', async () => {
     const { run, machine, linstor } = desk();
     machine.onCreate = () => Promise.reject(new Error('SIGKILL'));
     expect(await run()).not.toBe('pool/n1');
     expect([await run(), linstor.orders]).toEqual(['pool/n1', 1]);
   });
 
-  it('gives LINSTOR two minutes with what a killed run has asked for before it asks again', async () => {
+  it('waits two minutes for the request of a killed run before repeating it', async () => {
     const { run, files, clock, linstor, waited } = desk();
     const journal = await Journal.open('/journal', { files, clock });
     await journal.append({ type: 'step.started', step: 'pool/n1' });
     expect([await run(), linstor.orders]).toEqual(['pool/n1', 1]);
-    expect(waited).toEqual(['LINSTOR was asked for its pool before, and may be at work']);
+    expect(waited).toEqual(['LINSTOR may still be creating the pool from an earlier request']);
     expect(clock.monotonic()).toBeGreaterThanOrEqual(seconds(120));
   });
 });

@@ -10,15 +10,18 @@ import { disksNotFree } from './pool-faults.ts';
 import { atWork, stillAtWork } from './still-at-work.ts';
 
 export interface MakePool extends MachinePool {
-  /** The disks that the operator was shown; none for a machine that was held back. */
+  /** The disks that the operator approved. Empty for a blocked machine. */
   readonly approved: readonly DataDisk[];
-  /** Reads machine and LINSTOR now. */
+  /** Reads the current state from Talos and LINSTOR. */
   readonly look: (wanted: MachinePool, signal: AbortSignal) => Promise<PoolLook>;
   readonly create: (wanted: MachinePool, disks: readonly DataDisk[], signal: AbortSignal) => Promise<void>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
-/** A machine has its pool for volumes. Made of the disks that were shown, while both Talos and who makes it call them empty. */
+/**
+ * Creates a storage pool from the approved disks, provided that both Talos and the pool's creator (LINSTOR or the node
+ * agent) report them as empty.
+ */
 export function makePool({ approved, look, create, clock, ...wanted }: MakePool): Step {
   const {
     entry: { name },
@@ -27,7 +30,7 @@ export function makePool({ approved, look, create, clock, ...wanted }: MakePool)
   let isAtWork = stillAtWork(clock);
   return defineStep<readonly DataDisk[]>({
     id: stepIdOf('pool', wanted),
-    title: `${name} has the pool ${pool.name} for volumes (${pool.kind}${pool.mirror ? ', mirrored' : ''})`,
+    title: `Create storage pool ${pool.name} on ${name} (${pool.kind}${pool.mirror ? ', mirrored' : ''})`,
     machine: name,
     after: [],
     timeout: minutes(20),
@@ -38,12 +41,12 @@ export function makePool({ approved, look, create, clock, ...wanted }: MakePool)
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
       if (uncertain && isAtWork()) return blocked(atWork);
       if (verdict.kind === 'other')
-        throw disksNotFree({ names: [name], reasons: [`it has ${verdict.pools.join(', ')}`] });
+        throw disksNotFree({ names: [name], reasons: [`it has other pools: ${verdict.pools.join(', ')}`] });
       if (verdict.kind === 'refused') throw disksNotFree({ names: [name], reasons: verdict.reasons });
       const { disks } = verdict;
       if (idsOf(disks) !== idsOf(approved))
         throw diskChanged({ name, approved: idsOf(approved) || 'none', now: idsOf(disks) });
-      return todo(`has ${disks.map(({ disk }) => disk.path).join(', ')} for it`, {
+      return todo(`will use ${disks.map(({ disk }) => disk.path).join(', ')}`, {
         found: disks,
         memory: { disks: idsOf(disks) },
       });
@@ -57,16 +60,16 @@ export function makePool({ approved, look, create, clock, ...wanted }: MakePool)
   });
 }
 
-/** LINSTOR is told paths, which a boot may give to other disks. */
+/** Rechecks the disks. LINSTOR takes device paths, and a reboot may assign those to other disks. */
 const stillFree = (wanted: MachinePool, look: MakePool['look']): Gate<readonly DataDisk[]> => ({
   id: 'disks-free',
-  title: 'Each disk is still the one that was shown, at the same path, and empty',
-  // LINSTOR forces ZFS onto whatever is there.
+  title: 'Each approved disk is still empty and at the same path',
+  // Cannot be overridden: LINSTOR creates ZFS pools with force, overwriting whatever is there.
   isFinal: true,
   async check(found, signal) {
     const now = judgePool(wanted, await look(wanted, signal));
     const isSame = now.kind === 'free' && placesOf(now.disks) === placesOf(found);
-    return isSame ? pass : wait('its disks are not what they were a moment ago');
+    return isSame ? pass : wait('the disks have changed since they were checked');
   },
 });
 

@@ -11,12 +11,12 @@ import { type MachinePool, nodePoolOf } from './machine-pool.ts';
 import type { MakePool } from './make-pool.ts';
 import { poolNotMade } from './pool-faults.ts';
 
-/** LINSTOR makes what it can, so that most racks need no node agent. */
+/** Whether the node agent creates the pool. LINSTOR creates all that it can, so that most racks need no node agent. */
 const isByAgent = ({ pool, isLocal }: MachinePool) => isLocal || (pool.mirror && pool.kind !== 'zfs');
 
 const namesOf = (disks: readonly DataDisk[]) => disks.map(({ id }) => diskNameOf(id));
 
-/** Joins the steps to the machines of a rack, their node agents and its LINSTOR. */
+/** Builds the dependencies of the pool steps from a rack's machines, node agents and LINSTOR. */
 export function poolDeps(rack: OpenRack, agent: NodeAgent): Pick<MakePool, 'clock' | 'look' | 'create'> {
   const { cluster, options, ports } = rack;
   const { spec } = options.rackFile;

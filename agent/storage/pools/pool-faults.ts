@@ -5,18 +5,18 @@ export const disksNotFree = defineFault<{ names: readonly string[]; reasons: rea
   {
     kind: 'operator',
     exitCode: 3,
-    title: ({ names, reasons }) => `${names.join(', ')} cannot have a pool: ${reasons.join('; ')}`,
-    state: () => 'None of these disks was written: a pool is made of all disks that storage names, or of none.',
+    title: ({ names, reasons }) => `Cannot create a storage pool on ${names.join(', ')}: ${reasons.join('; ')}`,
+    state: () => 'None of these disks was written: a pool uses all disks that storage selects, or none.',
     remedy: () =>
-      `No disk is wiped here. If nobody misses what is there, rackwright storage wipe takes it off; or name other disks under storage. That holds for what a run has begun and not finished, too.`,
+      'This command never wipes disks. If their contents are not needed, or are left over from an interrupted run, run rackwright storage wipe. Otherwise select other disks under storage.',
   },
 );
 
 export const poolNotMade = defineFault<{ name: string; reasons: readonly string[] }>('agent/pool-not-made', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reasons }) => `The node agent has made no pool on ${name}: ${reasons.join('; ')}`,
-  state: () => 'Disks that were empty may hold a part of it. No other disk was written.',
+  title: ({ name, reasons }) => `The node agent could not create the pool on ${name}: ${reasons.join('; ')}`,
+  state: () => 'Disks that were empty may now hold a partial pool. No other disk was written.',
   remedy: () =>
-    'See to what is named, take that part off with rackwright storage wipe, and run the same command again.',
+    'Fix the problems above, remove the partial pool with rackwright storage wipe, and run the same command again.',
 });

@@ -8,7 +8,7 @@ const [a, b] = [{ model: 'a' }, { model: 'b' }];
 const groupsOn = (rack: StorageRack) => rack.disksOf('n1').map(({ group, layout }) => group ?? layout.zpool);
 const told = (rack: StorageRack) => JSON.stringify(rack.events);
 
-describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) => {
+describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => {
   const storage = { driver };
 
   it.each([
@@ -18,7 +18,7 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
     ['zfs', false],
     ['zfs', true],
   ])(
-    'makes a pool of %s (mirror: %s) beside another one, tries a volume in each, and has nothing to do then',
+    'creates a %s pool (mirror: %s) next to another, tests a volume in each, and is idempotent',
     async (kind, mirror) => {
       const rack = new StorageRack({ storage, pools: [a, { name: 'fast', kind, mirror, disks: b }] });
       expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
@@ -31,19 +31,23 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
   );
 
   it.each([
-    ['a disk fits two pools', [a, { name: 'fast', disks: { serial: 'a2' } }], 'a2 fits both data and fast'],
-    ['LVM could not mend a mirror', [{ mirror: true, disks: [a, b] }], 'exactly two disks, and has 4'],
+    [
+      'a disk matches two pools',
+      [a, { name: 'fast', disks: { serial: 'a2' } }],
+      'a2 matches both pool data and pool fast',
+    ],
+    ['an LVM mirror could not be repaired', [{ mirror: true, disks: [a, b] }], 'exactly two disks but has 4'],
     [
       'a mirror lacks a disk',
       [{ kind: 'zfs', mirror: true, disks: [a, { serial: 'b1' }] }],
-      'needs pairs of disks, and has 3',
+      'needs pairs of disks but has 3',
     ],
     [
       'a mirror has unequal disks',
       [{ mirror: true, disks: [{ serial: 'a1' }, { serial: 'c1' }] }],
-      'disks of one size',
+      'disks of equal size',
     ],
-    ['ZFS would be forced over data', [{ kind: 'zfs', disks: [a, { serial: 'd1' }] }], 'holds xfs'],
+    ['ZFS would overwrite data', [{ kind: 'zfs', disks: [a, { serial: 'd1' }] }], 'holds xfs'],
   ])('writes no disk when %s', async (_what, pools, why) => {
     const rack = new StorageRack({ storage, pools, nodes: 1 });
     rack
@@ -57,26 +61,26 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
   });
 
   it.each([
-    [{ kind: 'lvm' }, /not (of the kind )?lvm/],
-    [{ mirror: true }, /made without a mirror/],
-  ])('does not call it well when the rack file says %o of a pool that is not so', async (other, why) => {
+    [{ kind: 'lvm' }, /not (of kind )?lvm/],
+    [{ mirror: true }, /created without a mirror/],
+  ])('fails when the rack file specifies %o and the existing pool differs', async (other, why) => {
     const rack = new StorageRack({ storage, pools: [a] });
     await rack.run(storageApply);
     rack.rewrite({ storage, pools: [{ disks: a, ...other }] });
     expect(await rack.run(storageApply)).toMatch(why);
   });
 
-  it('is not done with a thin pool that has taken a disk before it has grown onto that', async () => {
+  it('extends a thin pool onto a disk that was added earlier', async () => {
     const rack = new StorageRack({ storage, pools: [a] });
     await rack.run(storageApply);
     const added = rack.disksOf('n1')[1]!;
     added.isUnused = true;
     expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
-    expect(told(rack)).toContain('The pool data of n1 grows onto a disk that it has taken before');
+    expect(told(rack)).toContain('Update pool data on n1: extend onto a previously added disk');
     expect(added.isUnused).toBe(false);
   });
 
-  it('gives no disk to a pool that is there when it is a part of an install', async () => {
+  it('adds no disk to an existing pool during an install', async () => {
     const rack = new StorageRack({ storage, pools: [a] });
     expect(await rack.run(firstPools)).toBe('done');
     const before = groupsOn(rack);
@@ -87,7 +91,7 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
     expect(groupsOn(rack)).not.toEqual(before);
   });
 
-  it('gives a mirror of ZFS another pair', async () => {
+  it('adds a pair of disks to a ZFS mirror', async () => {
     const pool = { kind: 'zfs', mirror: true };
     const rack = new StorageRack({ storage, pools: [{ ...pool, disks: a }] });
     await rack.run(storageApply);
@@ -97,7 +101,7 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
   });
 
   it.each(['lvm-thin', 'zfs'])(
-    'wipes old disks beside a pool of %s, and never its own, whatever fits them now',
+    'wipes leftover disks next to a %s pool but never the disks of the pool',
     async (kind) => {
       const rack = new StorageRack({ storage, pools: [{ kind, disks: a }] });
       await rack.run(storageApply);
@@ -116,18 +120,18 @@ describe.each(['linstor', 'local'])('storage apply for the driver %s', (driver) 
 });
 
 describe('storage apply', () => {
-  it('tells LINSTOR of a mirror that an earlier run has made, unless that lies on other disks, too', async () => {
+  it('registers a mirror from an earlier run in LINSTOR unless it also uses other disks', async () => {
     const rack = new StorageRack({ pools: [{ mirror: true, disks: a }], nodes: 1 });
     vi.spyOn(rack.linstor.pools, 'adopt').mockReturnValueOnce({ status: 500, answer: [] });
     expect(await rack.run(storageApply)).toContain('kube/linstor-refused');
     rack.disksOf('n1')[2]?.joinGroup('linstor_data');
-    expect(await rack.run(storageApply)).toContain('that LINSTOR does not know');
+    expect(await rack.run(storageApply)).toContain('is not registered in LINSTOR');
     rack.disksOf('n1')[2]?.erase();
     expect(await rack.run(storageApply)).toBe('done');
     expect((await readStorage(rack.client))?.pools).toMatchObject([{ group: 'linstor_data', totalBytes: 10 ** 12 }]);
   });
 
-  it('joins machines over the network for replication, but none that share a volume already', async () => {
+  it('sets replication paths, except between nodes that already share a volume', async () => {
     const rack = new StorageRack({ pools: [a], storage: { network: '10.40.0.0/24' } });
     rack.linstor.volumes.make('orders', 'data', ['n1', 'n2']);
     expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
@@ -137,7 +141,7 @@ describe('storage apply', () => {
     expect(told(rack)).toContain('are not moved to 10.40.0.0/24: n1 and n2');
   });
 
-  it('makes no pool on machines that are not in that network', async () => {
+  it('creates no pool on machines outside the replication network', async () => {
     const rack = new StorageRack({ pools: [a], storage: { network: '10.50.0.0/24' } });
     expect(await rack.run(storageApply)).toContain('no address in 10.50.0.0/24');
     expect(rack.linstor.pools.nodes()).toEqual([]);

@@ -21,19 +21,22 @@ import { poolDeps } from './pool-deps.ts';
 import { disksNotFree } from './pool-faults.ts';
 
 export interface StorageApplyOptions extends RackOptions {
-  /** Names in the rack file; none: all machines that have disks for data. */
+  /** Machine names from the rack file. Empty means all machines with data disks. */
   readonly only: readonly string[];
   readonly approval: Approval;
   readonly answerTimeout: Millis;
-  /** Pools that are there take no disk, and give none back. */
+  /** Do not add disks to existing pools or remove disks from them. */
   readonly leavesPools?: true;
 }
 
-/** The pools of each machine, as the rack file names them. Never throws. */
+/** Creates and updates the storage pools of each machine to match the rack file. Never throws. */
 export const runStorageApply = (options: StorageApplyOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, storageApply);
 
-/** What an install does of it: pools of empty disks, and a volume in them. A pool that is there stays as it is, whatever the rack file says. */
+/**
+ * The storage part of an install: creates pools from empty disks and tests a volume in them. Existing pools stay
+ * unchanged, even if the rack file differs.
+ */
 export const firstPools = (options: RackOptions & Pick<StorageApplyOptions, 'approval'>): RackJob =>
   storageApply({ ...options, only: [], answerTimeout: minutes(10), leavesPools: true });
 
@@ -62,7 +65,7 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
 
       for (const [{ entry, pool }, verdict] of verdicts)
         if (verdict.kind === 'other') {
-          const reason = `${entry.name} is left as it is: LINSTOR has ${verdict.pools.join(', ')} there, and no ${pool.name}.`;
+          const reason = `Skipping ${entry.name}: LINSTOR has other pools there (${verdict.pools.join(', ')}) and no pool ${pool.name}.`;
           emit({ type: 'plan.doubted', reason });
         }
       const pools = wanted.flatMap((one) => plannedPool(one, verdicts.get(one)));
@@ -70,14 +73,14 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
       const changes = await proposeChanges(rack, agent, leavesPools ? [] : pooled, answerTimeout);
       if ('early' in changes) return changes;
       const fresh = pools.filter(({ disks }) => disks.length > 0);
-      // Before there is a pool there is no volume whose way would change.
+      // Paths are set before pools are created, while there is no volume whose path would change.
       const paths = await proposePaths(rack, [...new Set([...fresh, ...pooled].map(({ entry }) => entry))]);
       const after = paths.map(({ id }) => id);
       const made = pools.map((one) => ({ ...makePool({ ...deps, ...one, approved: one.disks }), after }));
       const plan = [...paths, ...made, ...changes.steps, ...(await proposeProof(rack, { fresh, pooled, after }))];
       const view = await viewDataDisks(rack, [...pools, ...changes.planned], plan, {
         check: 'data-disks-free',
-        hint: 'No disk is wiped here: rackwright storage wipe does that, or name other disks under storage.',
+        hint: 'This command never wipes disks. Run rackwright storage wipe, or select other disks under storage.',
       });
       const names = [...new Set(pools.map(({ entry }) => entry.name))];
       return {
@@ -91,7 +94,7 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
         ask: () => askApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `${renderMade(fresh) || 'what the plan has shown is done'}; what waits for volumes goes on by itself`,
+        done: `${renderMade(fresh) || 'the plan was applied'}; workloads that wait for volumes continue automatically`,
         ...(rackFile.spec.platform && rackFile.spec.flux.source && { next: `rackwright up ${rackFile.file}` }),
       };
     },
@@ -99,13 +102,10 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
 
 const renderMade = (fresh: readonly MachinePool[]) =>
   [...Map.groupBy(fresh, ({ pool }) => pool.name)]
-    .map(
-      ([name, all]) =>
-        `${all.map(({ entry }) => entry.name).join(', ')} ${all.length === 1 ? 'has' : 'have'} the pool ${name}`,
-    )
+    .map(([name, all]) => `pool ${name} created on ${all.map(({ entry }) => entry.name).join(', ')}`)
     .join('; ');
 
-/** None for a machine that has this pool, or others. */
+/** Empty for a machine that already has this pool or has other pools. */
 function plannedPool(wanted: MachinePool, verdict: PoolVerdict | undefined): readonly (MachinePool & PlannedDisks)[] {
   if (verdict?.kind === 'free') return [{ ...wanted, disks: verdict.disks, reasons: [] }];
   return verdict?.kind === 'refused' ? [{ ...wanted, disks: [], reasons: verdict.reasons }] : [];

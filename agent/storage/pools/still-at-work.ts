@@ -3,11 +3,11 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 
 const atMost: Millis = minutes(2);
 
-export const atWork = 'LINSTOR was asked for its pool before, and may be at work';
+export const atWork = 'LINSTOR may still be creating the pool from an earlier request';
 
 /**
- * LINSTOR goes on with what it was asked for when nobody listens any more. Gives whether it still may: for two minutes from the first
- * time that this is asked.
+ * LINSTOR continues a request after its client disconnects. Returns a function that says whether it may still be
+ * working: true for two minutes from the first call.
  */
 export function stillAtWork(clock: Pick<Clock, 'monotonic'>): () => boolean {
   let since: Millis | undefined;

@@ -1,7 +1,7 @@
 import { digList, digText, type KubeClient, type VolumeClass } from '../../../cluster/index.ts';
 import { groupOf } from '../../../core/rack-spec/pools-of.ts';
 
-/** The class whose volumes OpenEBS makes in a local pool; `undefined` while that or its driver is not there. */
+/** Finds the OpenEBS StorageClass of a local pool; `undefined` until both the class and its driver exist. */
 export async function findLocalClass(kube: KubeClient, pool: string): Promise<VolumeClass | undefined> {
   const [classes, daemons] = await Promise.all([
     kube.list('storage.k8s.io/v1', 'StorageClass'),

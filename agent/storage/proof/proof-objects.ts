@@ -13,7 +13,7 @@ export interface ProofObject {
 
 export type Proof = Readonly<Record<'claim' | 'writer' | 'reader', ProofObject>>;
 
-/** The volume on which a pool is tried, and the two pods that do it. */
+/** Names the PVC and the two pods that test a pool. */
 export function proofIn(pool: string): Proof {
   const name = forPool('rackwright-volume', pool);
   return {
@@ -30,7 +30,7 @@ export const claimOf = ({ claim }: Proof, { name }: VolumeClass): KubeObject => 
 
 const file = '/volume/written-by';
 
-/** Writes its own UID, which no other pod has ever had. */
+/** A pod that writes its own UID, a value that no earlier pod can have written. */
 export const writerOn = ({ claim, writer }: Proof, node: string | undefined, { image }: VolumeClass): KubeObject =>
   podOn(node, { ...writer, claim, image, command: ['cp', '/own/uid', file] });
 
@@ -47,7 +47,8 @@ interface ProofPod {
 const podOn = (node: string | undefined, { name, claim, image, command }: ProofPod): KubeObject => ({
   ...{ apiVersion: 'v1', kind: 'Pod', metadata: metadataOf(name) },
   spec: {
-    // By the scheduler: some volumes are only made when it has chosen the node.
+    // Uses a selector instead of nodeName: WaitForFirstConsumer volumes are provisioned only after the scheduler picks
+    // a node.
     ...(node === undefined ? {} : { nodeSelector: { 'kubernetes.io/hostname': node } }),
     ...{ restartPolicy: 'OnFailure', automountServiceAccountToken: false, enableServiceLinks: false },
     tolerations: [{ operator: 'Exists', effect: 'NoSchedule' }],

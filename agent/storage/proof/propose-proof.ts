@@ -1,5 +1,6 @@
 import { findVolumeClass, readStorage } from '../../../cluster/index.ts';
 import type { Plan } from '../../../core/plan/step.ts';
+import { plural } from '../../../core/values/plural.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { type MachinePool, stepIdOf } from '../pools/machine-pool.ts';
 import { findLocalClass } from './find-local-class.ts';
@@ -8,14 +9,17 @@ import { areVolumesProven, proveVolumes } from './prove-volumes.ts';
 type Rack = Pick<OpenRack, 'cluster' | 'journal' | 'options'>;
 
 interface Pools {
-  /** Those that this plan makes, and those that were there. */
+  /** The pools that this plan creates (`fresh`) and those that already exist (`pooled`). */
   readonly fresh: readonly MachinePool[];
   readonly pooled: readonly MachinePool[];
-  /** Other steps that come before. */
+  /** Other steps that must run first. */
   readonly after: readonly string[];
 }
 
-/** A volume is tried in the pools of each name, and again when there are more of them. None where no volume can be had yet, which is told. */
+/**
+ * Plans a test volume for each pool name, and again whenever more nodes have that pool. Skips the test, with a warning,
+ * if no volume can be provisioned yet.
+ */
 export async function proposeProof(rack: Rack, { fresh, pooled, after }: Pools): Promise<Plan> {
   const proofs = [...new Set([...fresh, ...pooled].map(({ pool }) => pool.name))].map((name) => {
     const isOfIt = ({ pool }: MachinePool) => pool.name === name;
@@ -46,8 +50,8 @@ async function proofOf(
     });
   const why =
     volumeClass === undefined
-      ? `Kubernetes has no StorageClass and driver for the pool ${pool} yet`
-      : `${volumeClass.name} wants ${volumeClass.copies} copies, and so many machines with a pool there are not yet`;
-  options.emit({ type: 'plan.doubted', reason: `No volume is tried: ${why}.` });
+      ? `Kubernetes has no StorageClass and CSI driver for pool ${pool} yet`
+      : `StorageClass ${volumeClass.name} needs ${plural(volumeClass.copies, 'replica')}, but too few machines have the pool`;
+  options.emit({ type: 'plan.doubted', reason: `Skipping the test volume: ${why}.` });
   return [];
 }

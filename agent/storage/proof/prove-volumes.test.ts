@@ -10,7 +10,7 @@ import { areVolumesProven, proveVolumes } from './prove-volumes.ts';
 
 const volumeClass = { name: 'replicated', copies: 2, isSeenEverywhere: true, image: 'linstor' };
 
-/** A cluster whose pods end at once; who reads the volume reads what `read` makes of the UID that was written. */
+/** A cluster whose pods finish immediately. The reader pod prints `read` applied to the written UID. */
 async function cluster(read = (uid: string) => uid) {
   const objects = new Map<string, KubeObject>();
   const places: string[] = [];
@@ -41,19 +41,19 @@ async function cluster(read = (uid: string) => uid) {
 }
 
 describe('proveVolumes', () => {
-  it('writes on one node, reads on another, leaves nothing behind, and does so again only for more pools', async () => {
+  it('writes on one node, reads on another, cleans up, and repeats only for new pools', async () => {
     const { run, journal, places, objects } = await cluster();
     expect(areVolumesProven(journal, 'data', ['n1'])).toBe(false);
     expect([await run(['n1', 'n2', 'n3']), places, objects.size]).toEqual(['works', ['n1', 'n2'], 0]);
     expect([['n2'], ['n1', 'n4']].map((nodes) => areVolumesProven(journal, 'data', nodes))).toEqual([true, false]);
   });
 
-  it('leaves it to Kubernetes where a volume is read that only the node with its copy reaches', async () => {
+  it('lets Kubernetes place the pods of a node-local volume', async () => {
     const { run, places } = await cluster();
     expect([await run(['n1', 'n2'], { isSeenEverywhere: false }), places]).toEqual(['works', ['any', 'any']]);
   });
 
-  it('does not call volumes good when another node reads something else', async () => {
+  it('fails when another node reads different data', async () => {
     const { run, journal } = await cluster(() => 'an older state');
     expect(await run(['n1', 'n2'])).toBe('agent/volume-reads-other');
     expect(areVolumesProven(journal, 'data', ['n1', 'n2'])).toBe(false);

@@ -12,35 +12,35 @@ import { whyNotBound } from './why-not-bound.ts';
 const readsOther = defineFault<{ written: string; read: string; claim: ProofObject }>('agent/volume-reads-other', {
   kind: 'operator',
   title: ({ written, read }) =>
-    `A volume was written with ${written}, and another node reads ${read || 'nothing'} there`,
-  state: ({ claim }) => `The volume is still there, as the claim ${claim.namespace}/${claim.name}.`,
+    `The test volume returned wrong data: wrote ${written}, but another node read ${read || 'nothing'}`,
+  state: ({ claim }) => `The volume was kept as PVC ${claim.namespace}/${claim.name}.`,
   remedy: () =>
-    `Put nothing on volumes before this is understood. See rackwright storage status, then delete the claim.`,
+    'Do not store data on volumes until the cause is known. Check rackwright storage status, then delete the PVC.',
 });
 
 export interface ProveVolumes {
   readonly kube: UseKube;
   readonly pool: string;
   readonly volumeClass: VolumeClass;
-  /** Nodes with a pool; those whose pools are new come first. */
+  /** The nodes that have the pool, those with a new pool first. */
   readonly nodes: readonly string[];
-  /** The steps that make those. */
+  /** The steps that create those pools. */
   readonly after: readonly string[];
 }
 
-/** A volume is made, written on one node, and read on another one that has a pool, if there is one. Nothing of it stays. */
+/** Creates a test volume, writes it on one node, reads it on another node with the pool (if any), and deletes it. */
 export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVolumes): Plan {
   const proof = proofIn(pool);
   const { claim, writer, reader } = proof;
   const idOf = (id: string) => forPool(id, pool, '/');
-  // What only the node with the one copy reaches is where LINSTOR has put it.
+  // A volume without remote access pins its pods to the node that LINSTOR chose, so no node is selected for it.
   const [first, second = first] = volumeClass.isSeenEverywhere ? nodes : [];
   const step = (id: string, title: string, rest: Pick<Step, 'after' | 'check' | 'apply'>): Step => ({
     ...{ id: idOf(id), title, timeout: minutes(15) },
     ...rest,
   });
   return [
-    step('volume/written', `A volume of the class ${volumeClass.name} is written${placeOf(first)}`, {
+    step('volume/written', `Write a test volume of StorageClass ${volumeClass.name}${placeOf(first)}`, {
       after,
       check: (_past, signal) => kube((client) => checkPod(client, writer, claim, signal)),
       apply: (_found, signal) =>
@@ -49,7 +49,7 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
           await anew(client, writerOn(proof, first, volumeClass), signal);
         }),
     }),
-    step('volume/read', `It is read${placeOf(second)}`, {
+    step('volume/read', `Read the test volume${placeOf(second)}`, {
       after: [idOf('volume/written')],
       check: (_past, signal) =>
         kube(async (client) => {
@@ -62,7 +62,7 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
         }),
       apply: (_found, signal) => kube((client) => anew(client, readerOn(proof, second, volumeClass), signal)),
     }),
-    step(volumeProvenStepId, 'Nothing of it is left', {
+    step(volumeProvenStepId, 'Delete the test volume', {
       after: [idOf('volume/read')],
       check: (_past, signal) =>
         kube(async (client) => {
@@ -70,8 +70,8 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
           const there = left.filter((one) => one !== undefined);
           if (there.length === 0) return done;
           if (there.every(({ metadata }) => metadata['deletionTimestamp'] !== undefined))
-            return blocked('Kubernetes takes it away');
-          return todo('the volume and its pods are there', { memory: { pools: nodes.join(' ') } });
+            return blocked('the PVC and pods are terminating');
+          return todo('the PVC and its pods still exist', { memory: { pools: nodes.join(' ') } });
         }),
       apply: (_found, signal) =>
         kube(async (client) => {
@@ -82,7 +82,7 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
   ];
 }
 
-/** An earlier run has seen a volume work when all of these nodes had their pools. */
+/** Whether an earlier run tested a volume while all of these nodes had the pool. */
 export function areVolumesProven(journal: Pick<Journal, 'pastOf'>, pool: string, nodes: readonly string[]): boolean {
   const { confirmed, uncertain, memory } = journal.pastOf(forPool(volumeProvenStepId, pool, '/'));
   const proven = memory?.['pools']?.split(' ') ?? [];
@@ -103,11 +103,11 @@ async function checkPod(
   const pod = await find(client, which, signal);
   const phase = digText(pod, 'status', 'phase');
   if (phase === 'Succeeded') return done;
-  if (pod === undefined || phase === 'Failed') return todo('nobody has tried it yet');
-  return blocked((await whyNotBound(client, claim, signal)) ?? `the pod ${which.name} is ${phase ?? 'Pending'}`);
+  if (pod === undefined || phase === 'Failed') return todo('not run yet');
+  return blocked((await whyNotBound(client, claim, signal)) ?? `pod ${which.name} is ${phase ?? 'Pending'}`);
 }
 
-/** One that failed, as when its node was drained, is in the way of another one. */
+/** Deletes and recreates a pod. A failed one, left by a drain for example, would block its replacement. */
 async function anew(client: KubeClient, pod: KubeObject, signal: AbortSignal): Promise<void> {
   await client.delete(pod.apiVersion, pod.kind, pod.metadata.name, pod.metadata.namespace, signal);
   await client.apply(pod, signal);

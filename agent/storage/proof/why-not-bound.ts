@@ -1,7 +1,7 @@
 import { digText, type KubeClient } from '../../../cluster/index.ts';
 import type { ProofObject } from './proof-objects.ts';
 
-/** What Kubernetes said last of the volume that it does not make; `undefined` once it is there. */
+/** Explains a Pending PVC by its latest event; `undefined` once it is Bound. */
 export async function whyNotBound(
   client: KubeClient,
   claim: ProofObject,
@@ -17,5 +17,5 @@ export async function whyNotBound(
       (digText(one, 'lastTimestamp') ?? '') < (digText(other, 'lastTimestamp') ?? '') ? -1 : 1,
     )
     .at(-1);
-  return `the volume is not made yet: ${digText(last, 'message') ?? 'nobody says why'}`;
+  return `PVC is Pending: ${digText(last, 'message') ?? 'no events'}`;
 }

@@ -4,7 +4,7 @@ import { reasonsToKeep } from './give-up-pool.ts';
 
 it.each([
   ['04', 'n3', true],
-  // The two others were still being verified.
+  // The two other replicas were still being verified.
   ['14', 'n3', false],
   ['15', 'n3', true],
   ['15', 'n1', false],
@@ -14,7 +14,7 @@ it.each([
   ['09', 'n1', false],
   ['11', 'n3', false],
   ['17', 'n2', false],
-])('in the situation %s of a real DRBD 9 the pool of %s may be given up: %s', (situation, node, may) => {
+])('in recorded DRBD 9 situation %s, the pool on %s may be removed: %s', (situation, node, may) => {
   const reading = drbdReading(situation);
   const replicas = reading.replicas.map((one) => ({
     ...one,

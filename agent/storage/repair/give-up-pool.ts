@@ -15,34 +15,40 @@ export interface PoolPlace {
 const copiesIn = ({ replicas }: StorageReading, { node, pool }: PoolPlace): readonly Replica[] =>
   replicas.filter((one) => one.node === node && one.volumes.some((volume) => volume.pool === pool));
 
-/** Why a copy in this pool may still be needed: each volume has to be whole without its data, and connected to it. Pure. */
+/**
+ * Lists why a pool cannot be removed. Each of its volumes must be healthy without this replica's data, and still
+ * connected to it.
+ */
 export const reasonsToKeep = (reading: StorageReading, place: PoolPlace): readonly string[] => [
   ...nodeTroubles(place.node, reading.nodes),
   ...copiesIn(reading, place).flatMap((copy) => {
     const others = reading.replicas.filter((one) => one.resource === copy.resource && one !== copy);
     if (!others.some(({ isDiskless, hasDrbd }) => hasDrbd && !isDiskless))
-      return [`${copy.resource} has its only copy there`];
-    // The marks of a removal that was broken off are not in the way of another try.
+      return [`${copy.resource} has its only replica in this pool`];
+    // Flags left by an interrupted removal must not block a retry.
     const [trouble] = resourceTroubles([...others, { ...copy, isDiskless: true, flags: [] }], reading.nodes);
     return trouble === undefined ? [] : [`${copy.resource}: ${trouble}`];
   }),
 ];
 
-/** The copies in a pool are deleted, and LINSTOR forgets it. Its disks are not wiped. Fault `agent/repair-refused`. */
+/**
+ * Deletes the replicas in a pool and removes the pool from LINSTOR. Does not wipe its disks. Fault
+ * `agent/repair-refused`.
+ */
 export function giveUpPool(place: PoolPlace, shown: StorageReading, deps: RepairDeps): Plan {
   const { node, pool } = place;
-  const what = `the pool ${pool} of ${node}`;
+  const what = `pool ${pool} on ${node}`;
   const isThere = ({ pools }: StorageReading) => pools.some((one) => one.node === node && one.name === pool);
   const reasons = isThere(shown) ? reasonsToKeep(shown, place) : ['LINSTOR has no such pool'];
   if (reasons.length > 0) throw repairRefused({ what, reasons });
   const drops = copiesIn(shown, place).map(({ resource }) =>
     defineStep({
       id: `drop-copy/${node}/${resource}`,
-      title: `The copy of ${resource} on ${node} is deleted`,
+      title: `Delete the replica of ${resource} on ${node}`,
       ...{ machine: node, after: [], timeout: minutes(20), turn: { of: 'drop-copy', limit: 5 } },
       check: async (_past, signal) =>
         copiesIn(await deps.read(signal), place).some((one) => one.resource === resource)
-          ? todo(`it lies in ${what}`)
+          ? todo(`the replica is in ${what}`)
           : done,
       gates: [wholeElsewhere(resource, place, deps)],
       apply: (_found, signal) => deps.tell(linstorOrders.dropCopy(resource, node), signal),
@@ -50,9 +56,9 @@ export function giveUpPool(place: PoolPlace, shown: StorageReading, deps: Repair
   );
   const forget = defineStep({
     id: `forget-pool/${node}/${pool}`,
-    title: `LINSTOR forgets ${what}`,
+    title: `Remove ${what} from LINSTOR`,
     ...{ machine: node, after: drops.map(({ id }) => id), timeout: minutes(20) },
-    check: async (_past, signal) => (isThere(await deps.read(signal)) ? todo('it is there') : done),
+    check: async (_past, signal) => (isThere(await deps.read(signal)) ? todo('the pool is still registered') : done),
     apply: (_found, signal) => deps.tell(linstorOrders.forgetPool(node, pool), signal),
   });
   return [...drops, forget];
@@ -60,7 +66,7 @@ export function giveUpPool(place: PoolPlace, shown: StorageReading, deps: Repair
 
 const wholeElsewhere = (resource: string, place: PoolPlace, { read, clock }: RepairDeps): Gate => ({
   id: 'whole-elsewhere',
-  title: 'For 25 seconds the other copies of the volume are current and connected',
+  title: 'The other replicas stay connected and UpToDate for 25 seconds',
   isFinal: true,
   async check(_found, signal) {
     const since = clock.monotonic();
@@ -69,7 +75,9 @@ const wholeElsewhere = (resource: string, place: PoolPlace, { read, clock }: Rep
       const all = await read(signal);
       const reading = { ...all, replicas: all.replicas.filter((one) => one.resource === resource) };
       const reasons =
-        copiesIn(reading, place).length === 0 ? ['LINSTOR no longer shows that copy'] : reasonsToKeep(reading, place);
+        copiesIn(reading, place).length === 0
+          ? ['LINSTOR no longer reports this replica']
+          : reasonsToKeep(reading, place);
       if (reasons.length > 0) return stop(repairRefused({ what: resource, reasons }));
       if (isLast) return pass;
       await clock.sleep(seconds(5), signal);

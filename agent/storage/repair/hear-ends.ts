@@ -1,7 +1,10 @@
 import type { Ends } from './plan-links.ts';
 import type { RepairDeps } from './repair-deps.ts';
 
-/** Asks DRBD on each of these nodes once, and gives the ends of any volume. Faults: those of `NodeAgent`. */
+/**
+ * Queries DRBD once on each node and returns a lookup of the per-node state by resource. Throws the faults of
+ * `NodeAgent`.
+ */
 export async function hearEnds(
   { agent }: Pick<RepairDeps, 'agent'>,
   nodes: readonly string[],

@@ -12,7 +12,7 @@ import type { RepairDeps } from './repair-deps.ts';
 const { signal } = new AbortController();
 const past = { uncertain: false, confirmed: false };
 
-/** Three nodes whose DRBD 9 says what a real one did in a situation. `ran`: what their agents gave drbdadm. */
+/** Three nodes that replay a recorded DRBD 9 situation. `ran` collects the drbdadm commands of their agents. */
 function nodesIn(situation: string, change = (_node: string, said: string) => said) {
   const now = { situation };
   const ran: string[] = [];
@@ -26,7 +26,7 @@ function nodesIn(situation: string, change = (_node: string, said: string) => sa
   const deps: RepairDeps = {
     clock: new VirtualClock(),
     read: async () => drbdReading(now.situation),
-    tell: () => Promise.reject(new Error('LINSTOR has no say in this')),
+    tell: () => Promise.reject(new Error('LINSTOR must not be called')),
     agent: { listen: (node) => listenToDrbd(worldOf(node)), link: (node, link) => mendLink(worldOf(node), link) },
   };
   const reading = drbdReading(situation);
@@ -44,8 +44,8 @@ function nodesIn(situation: string, change = (_node: string, said: string) => sa
 const on = (node: string, from: string | RegExp, to: string) => (name: string, said: string) =>
   name === node ? said.replace(from, to) : said;
 
-describe('copies that have given up on each other', () => {
-  it('are connected from the end that did, and are whole only when the resync is over', async () => {
+describe('StandAlone replicas', () => {
+  it('reconnect from the StandAlone end and are healthy only after the resync', async () => {
     const { now, ran, repairs } = nodesIn('11');
     const [connect, whole] = (await repairs()).plan;
     await applyStep(connect!);
@@ -59,17 +59,17 @@ describe('copies that have given up on each other', () => {
     expect(await whole?.check(past, signal)).toEqual({ kind: 'done' });
   });
 
-  it('are told with both sides when they refuse again, and nothing is discarded', async () => {
+  it('are reported as a split brain if they disconnect again, and nothing is discarded', async () => {
     const { ran, repairs } = nodesIn('17');
     const [connect] = (await repairs()).plan;
     await applyStep(connect!);
     await expect(connect?.check(past, signal)).rejects.toThrow(
-      'n1 is Primary and has changed 512 KiB; n2 is Secondary',
+      'n1 is Primary with 512 KiB out of sync; n2 is Secondary',
     );
     expect(ran.join()).not.toContain('discard');
   });
 
-  it('lose what the named one has, before anybody else connects', async () => {
+  it('discard the changes of the named node before other nodes connect', async () => {
     const { now, ran, discard } = nodesIn('17');
     const [step] = await discard('n2');
     await applyStep(step!);
@@ -82,24 +82,29 @@ describe('copies that have given up on each other', () => {
   });
 
   it.each([
-    ['on n1 it is Primary', '17', 'n1', undefined],
-    ['n3 tells of no copy', '17', 'n3', undefined],
-    ['connected to the copy on n2', '11', 'n3', undefined],
-    ['n3 uses this copy', '17', 'n2', on('n2', 'Connected role:Secondary', 'Connected role:Primary')],
-    ['n1 does not say that its copy is good', '17', 'n2', on('n1', ' disk:UpToDate', ' disk:Inconsistent')],
-    ['DRBD on n1 says nothing', '17', 'n2', on('n1', /[^]*/, '')],
-    ['n2 says of n1: StandAlone', '05', 'n3', on('n2', 'n1 connection:Connected', 'n1 connection:StandAlone')],
-  ])('lose nothing when %s', async (why, situation, victim, change) => {
+    ['on n1 the resource is Primary', '17', 'n1', undefined],
+    ['n3 reports no diskful replica', '17', 'n3', undefined],
+    ['connected to the replica on n2', '11', 'n3', undefined],
+    ['n3 is using this replica', '17', 'n2', on('n2', 'Connected role:Secondary', 'Connected role:Primary')],
+    ['n1 does not report its replica as UpToDate', '17', 'n2', on('n1', ' disk:UpToDate', ' disk:Inconsistent')],
+    ['DRBD on n1 does not report', '17', 'n2', on('n1', /[^]*/, '')],
+    [
+      'the connection from n2 to n1 is StandAlone',
+      '05',
+      'n3',
+      on('n2', 'n1 connection:Connected', 'n1 connection:StandAlone'),
+    ],
+  ])('discard nothing when %s', async (why, situation, victim, change) => {
     await expect(nodesIn(situation, change).discard(victim)).rejects.toThrow(why);
   });
 
-  it('lose nothing that a pod has begun to use since the plan: the agent looks itself', async () => {
+  it('discard nothing that a pod started using after planning, because the agent rechecks', async () => {
     const { deps, ran } = nodesIn('17');
     const { obstacles } = await deps.agent.link('n1', { resource: 'r1', peers: ['n2'], how: 'discard' });
     expect([obstacles.length, ran]).toEqual([1, []]);
   });
 
-  it('are not what a cut cable is taken for', async () => {
+  it('are not confused with a network failure', async () => {
     expect(await nodesIn('05').repairs()).toEqual({ plan: [], left: [expect.stringContaining('Connecting')] });
   });
 });
@@ -113,14 +118,14 @@ describe('a resync', () => {
     return { ...nodes, step: plan[0]!, whole: plan.at(-1)! };
   }
 
-  it('is left alone while it may move, and when it does', async () => {
+  it('is left alone before the stall timeout and while it makes progress', async () => {
     const { now, step } = await watched(9);
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked' });
     now.situation = '03';
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });
 
-  it('is started anew from its target after ten minutes, once, and not waited for for ever', async () => {
+  it('is restarted once from its target after ten minutes, and then times out', async () => {
     const { ran, step, whole } = await watched(10);
     await applyStep(step);
     expect(ran).toEqual(['n2: disconnect r0:n1', 'n2: connect r0:n1']);
@@ -128,8 +133,8 @@ describe('a resync', () => {
     await expect(whole.check(past, signal)).rejects.toMatchObject({ code: 'agent/storage-not-mended' });
   });
 
-  it('keeps its link while the source has lost another one', async () => {
+  it('is not restarted while the source has lost another connection', async () => {
     const { step } = await watched(10, on('n1', 'n3 connection:Connected', 'n3 connection:Connecting'));
-    await expect(step.check(past, signal)).rejects.toThrow('n1 says of n3: Connecting');
+    await expect(step.check(past, signal)).rejects.toThrow('the connection from n1 to n3 is Connecting');
   });
 });

@@ -16,7 +16,7 @@ import { repairRefused, splitBrain } from './repair-faults.ts';
 
 export interface Volume {
   readonly resource: string;
-  /** Those of its nodes that can be asked. */
+  /** The nodes of the volume that are online and can be queried. */
   readonly nodes: readonly string[];
 }
 
@@ -24,13 +24,16 @@ type Orders = LinkPlan['orders'];
 
 const patience: Millis = minutes(20);
 
-/** All ends of a volume are connected again; with a `victim`, at the cost of what only that has. Fault `agent/split-brain`. */
+/**
+ * Reconnects all replicas of a volume. With a `victim`, discards the changes that only that node has. Fault
+ * `agent/split-brain`.
+ */
 export function joinCopies(volume: Volume, deps: RepairDeps, victim?: string): Step {
   const { resource, nodes } = volume;
   const title =
     victim === undefined
-      ? `The copies of ${resource} connect again`
-      : `What only ${victim} has of ${resource} is discarded`;
+      ? `Reconnect the replicas of ${resource}`
+      : `Discard the diverged data of ${resource} on ${victim}`;
   return linkStep(
     { id: `${victim === undefined ? 'connect' : 'discard'}/${resource}`, title },
     volume,
@@ -50,20 +53,20 @@ export function joinCopies(volume: Volume, deps: RepairDeps, victim?: string): S
   );
 }
 
-/** The copy on a node is seen to be filled further. After ten minutes in which it is not, its link is started anew, once. */
+/** Waits for a resync to make progress. After ten minutes without progress, restarts the connection once. */
 export function moveResync(volume: Volume, deps: RepairDeps, node: string): Step {
   const { resource, nodes } = volume;
   const isStalled = standingStill(deps.clock);
   let firstKiB: number | undefined;
-  const title = `The resync of ${resource} to ${node} moves, or is started anew after ten minutes`;
+  const title = `Check the resync of ${resource} to ${node}; restart it if stalled for 10 minutes`;
   return linkStep({ id: `resync/${resource}/${node}`, title }, volume, deps, (ends, wasTried) => {
     const sources = ends.get(node)?.peers.filter(({ isSource }) => isSource) ?? [];
     if (sources.length === 0)
-      return ends.get(node)?.isUpToDate ? done : blocked(cutLinks(ends, nodes)[0] ?? 'nobody fills it');
+      return ends.get(node)?.isUpToDate ? done : blocked(cutLinks(ends, nodes)[0] ?? 'the replica has no sync source');
     const leftKiB = sources.reduce((sum, { outOfSyncKiB }) => sum + outOfSyncKiB, 0);
     firstKiB ??= leftKiB;
     if (leftKiB !== firstKiB) return done;
-    const stands = `stands at ${leftKiB} KiB to go`;
+    const stands = `resync has not advanced: ${leftKiB} KiB remaining`;
     return isStalled(stands) && !wasTried ? carry(resource, planRestart(ends, node), stands) : blocked(stands);
   });
 }
@@ -79,7 +82,8 @@ function linkStep(
   deps: RepairDeps,
   judge: (ends: Ends, wasTried: boolean) => Verdict<Orders>,
 ): Step {
-  // An end that refuses looks like one that was never asked; a later run may well ask again.
+  // A refused connection looks the same as one that was never retried. The attempt is remembered for this run only, so
+  // a later run can try again.
   let wasTried = false;
   return defineStep<Orders>({
     ...head,

@@ -7,14 +7,14 @@ const whole = linstorReading('view-resources-2-plus-tiebreaker');
 const plan = (reading: Partial<StorageReading>, hasRules = false) =>
   planCopies({ ...whole, ...reading }, new Map(['vol1', 'vol2'].map((name) => [name, { count: 3, hasRules }])));
 
-it('makes a copy of a tie-breaker, or a new one where there is none', () => {
+it('converts a tie-breaker to a diskful replica, or adds a replica if there is none', () => {
   expect(plan({}).orders).toMatchObject([{ order: linstorOrders.fillPart('vol1', 'n3', 'data') }]);
   expect(plan({ replicas: whole.replicas.slice(0, 2) }).orders).toMatchObject([
     { order: linstorOrders.addCopy('vol1', 'n3', 'data') },
   ]);
 });
 
-it('makes none of a volume that is not whole, or whose places have rules', () => {
+it('adds no replica to a volume that is unhealthy or has placement rules', () => {
   expect(plan({ nodes: whole.nodes.slice(1) }).orders).toEqual([]);
   expect(plan({}, true)).toEqual({
     orders: [],
@@ -22,7 +22,7 @@ it('makes none of a volume that is not whole, or whose places have rules', () =>
   });
 });
 
-it('promises the room of a pool only once', () => {
+it('does not allocate the free space of a pool twice', () => {
   const replicas = ['vol1', 'vol2'].flatMap((resource) =>
     whole.replicas.map((one) => ({
       ...one,
@@ -44,22 +44,19 @@ it.each([
   [['a', 'b', 'b'], [], ['n2']],
   [['a', undefined, 'c'], [], ['n3']],
   [['a', 'b', 'c'], ['Aux/site'], []],
-])(
-  'in the failure domains %j, with the further rules %j, gives a copy on n1 others on %j',
-  async (zones, same, nodes) => {
-    const answers: Record<string, unknown> = {
-      '/v1/nodes': zones.map((one, at) => ({ name: `n${at + 1}`, props: one && { [zone]: one } })),
-      '/v1/resource-definitions': [{ name: 'vol1', resource_group_name: 'sc' }],
-      '/v1/resource-groups': [
-        { name: 'sc', select_filter: { place_count: 3, replicas_on_different: [zone], replicas_on_same: same } },
-      ],
-    };
-    const wished = await readWishedCopies({
-      list: async () => [{ metadata: { name: 'linstor-controller' } }],
-      askService: async ({ path }: { path: string }) => answers[path],
-    } as unknown as KubeClient);
-    const pools = whole.pools.map((pool) => ({ ...pool, freeBytes: 2 * 10 ** 9 }));
-    const { orders } = planCopies({ ...whole, pools, replicas: whole.replicas.slice(0, 1) }, wished);
-    expect(orders.map(({ node }) => node)).toEqual(nodes);
-  },
-);
+])('with failure domains %j and extra rules %j, adds replicas on %j to the one on n1', async (zones, same, nodes) => {
+  const answers: Record<string, unknown> = {
+    '/v1/nodes': zones.map((one, at) => ({ name: `n${at + 1}`, props: one && { [zone]: one } })),
+    '/v1/resource-definitions': [{ name: 'vol1', resource_group_name: 'sc' }],
+    '/v1/resource-groups': [
+      { name: 'sc', select_filter: { place_count: 3, replicas_on_different: [zone], replicas_on_same: same } },
+    ],
+  };
+  const wished = await readWishedCopies({
+    list: async () => [{ metadata: { name: 'linstor-controller' } }],
+    askService: async ({ path }: { path: string }) => answers[path],
+  } as unknown as KubeClient);
+  const pools = whole.pools.map((pool) => ({ ...pool, freeBytes: 2 * 10 ** 9 }));
+  const { orders } = planCopies({ ...whole, pools, replicas: whole.replicas.slice(0, 1) }, wished);
+  expect(orders.map(({ node }) => node)).toEqual(nodes);
+});

@@ -9,7 +9,7 @@ import {
 import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
 import { poolTroubles } from '../storage-report.ts';
 
-/** What gives a node a copy of a volume, and loses nothing. */
+/** A LINSTOR request that gives a node a diskful replica without losing data. */
 export interface CopyOrder {
   readonly resource: string;
   readonly node: string;
@@ -23,16 +23,16 @@ export interface UnplacedReplicas {
   readonly reason: string;
 }
 
-/** A pool has to have so much more than a new copy takes. */
+/** A pool needs this multiple of a new replica's size in free space. */
 const margin = 1.15;
 
-/** DRBD has let its disk go after an error. */
+/** Whether DRBD has detached the replica's disk after an I/O error. */
 export const isDetached = ({ isDiskless, volumes }: Replica): boolean =>
   !isDiskless && volumes.some(({ diskState }) => diskState === 'Diskless');
 
 /**
- * Copies that were detached take their disks again where the pool is well, and volumes that are whole get the copies that they lack, where
- * most is free. `short`: those for which there is no place. Pure.
+ * Plans to reattach detached replicas whose pool is healthy, and to add the missing replicas of healthy volumes in the
+ * pools with the most free space. `short` describes the volumes for which no placement was found.
  */
 export function planCopies(
   { nodes, pools, replicas }: StorageReading,
@@ -46,7 +46,7 @@ export function planCopies(
     .map(({ resource, node }) => ({
       resource,
       node,
-      title: `The copy of ${resource} on ${node} takes its disk again`,
+      title: `Reattach the disk of ${resource} on ${node}`,
       order: linstorOrders.attachCopy(resource, node),
     }));
   const short: UnplacedReplicas[] = [];
@@ -68,7 +68,7 @@ export function planCopies(
     if (places.length < lacking)
       short.push({
         resource,
-        reason: `${resource} has ${copies.length} of ${count} copies, and ${hasRules ? 'rules for their places that only LINSTOR follows' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have room for it`}`,
+        reason: `${resource} has ${copies.length} of ${count} replicas, and ${hasRules ? 'placement rules that only LINSTOR can evaluate' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have enough free space`}`,
       });
     for (const pool of places) {
       const { node, name } = pool;
@@ -77,7 +77,7 @@ export function planCopies(
       orders.push({
         resource,
         node,
-        title: `${resource} gets a copy on ${node}`,
+        title: `Add a replica of ${resource} on ${node}`,
         order: linstorOrders[how](resource, node, name),
       });
     }
@@ -85,7 +85,7 @@ export function planCopies(
   return { orders, short };
 }
 
-/** Whether a copy in this pool shares no failure domain with these, where that is asked for. */
+/** Whether this pool is in a different failure domain from all `others`. Always true if the volume has no such rule. */
 export const isApart = (
   { node }: StoragePool,
   others: readonly Pick<Replica, 'node'>[],

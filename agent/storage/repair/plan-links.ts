@@ -2,16 +2,16 @@ import type { DrbdEnd } from '../../../core/node-agent/drbd-ends.ts';
 import { judgeLink } from '../../../core/node-agent/judge-link.ts';
 import type { Link } from '../../../core/node-agent/protocol.ts';
 
-/** The ends of one volume by the name of their node. One that was not heard is missing. */
+/** The DRBD state of one resource, by node name. A node that did not report it is absent. */
 export type Ends = ReadonlyMap<string, DrbdEnd>;
 
 export interface LinkPlan {
-  /** In their order; none may be given while there are `reasons`. */
+  /** The commands, in order. None may run unless `reasons` is empty. */
   readonly orders: readonly { readonly node: string; readonly link: Link }[];
   readonly reasons: readonly string[];
 }
 
-/** Each end that has given up on a peer tries again. DRBD itself refuses when both have written. Pure. */
+/** Plans a reconnect from each StandAlone end. DRBD itself refuses the connection if both sides have written. */
 export const planConnect = (ends: Ends): LinkPlan => ({
   reasons: [],
   orders: [...ends].flatMap(([node, { resource, peers: all }]) => {
@@ -20,26 +20,31 @@ export const planConnect = (ends: Ends): LinkPlan => ({
   }),
 });
 
-/** One copy gives way to all others, which have to be heard, current, and of one mind. Pure. */
+/**
+ * Plans to discard one replica's changes. All other replicas must be reachable, UpToDate and connected to each other.
+ */
 export function planDiscard(ends: Ends, victim: string): LinkPlan {
   const end = ends.get(victim);
-  if (end === undefined || end.isClient) return { orders: [], reasons: [`${victim} tells of no copy of it`] };
+  if (end === undefined || end.isClient) return { orders: [], reasons: [`${victim} reports no diskful replica`] };
   const peers = end.peers
     .filter(({ name, isClient }) => !(ends.get(name)?.isClient ?? isClient))
     .map(({ name }) => name);
   const link: Link = { resource: end.resource, peers, how: 'discard' };
   const reasons = [
-    ...(peers.length === 0 ? ['it has no other copy'] : []),
+    ...(peers.length === 0 ? ['there is no other replica'] : []),
     ...judgeLink(end, link).map((reason) => `on ${victim} ${reason}`),
     ...peers
       .filter((name) => ends.get(name)?.isUpToDate !== true)
-      .map((name) => `${name} does not say that its copy is good`),
+      .map((name) => `${name} does not report its replica as UpToDate`),
     ...cutLinks(ends, peers),
   ];
   return { reasons, orders: [{ node: victim, link }, ...planConnect(ends).orders] };
 }
 
-/** A copy that is being filled lets its source go and takes it again; only while no other link is down, or the source might lose its majority. Pure. */
+/**
+ * Plans to disconnect a syncing replica from its source and reconnect it. All other connections must be up, or the
+ * source could lose quorum.
+ */
 export function planRestart(ends: Ends, node: string): LinkPlan {
   const end = ends.get(node);
   const peers = end?.peers.filter(({ isSource }) => isSource).map(({ name }) => name) ?? [];
@@ -52,23 +57,23 @@ export function planRestart(ends: Ends, node: string): LinkPlan {
   };
 }
 
-/** A sentence for each link among these nodes that is not connected. */
+/** Describes each connection among these nodes that is not Connected. */
 export const cutLinks = (ends: Ends, among: readonly string[]): readonly string[] =>
   among.flatMap(
     (node) =>
       ends
         .get(node)
         ?.peers.filter(({ name, connection }) => among.includes(name) && connection !== 'Connected')
-        .map(({ name, connection }) => `${node} says of ${name}: ${connection}`) ?? [
-        `DRBD on ${node} says nothing of it`,
+        .map(({ name, connection }) => `the connection from ${node} to ${name} is ${connection}`) ?? [
+        `DRBD on ${node} does not report this resource`,
       ],
   );
 
-/** What an operator has to know of each copy to choose between them. */
+/** Describes each diskful replica, so that an operator can choose which one to discard. */
 export const describeSides = (ends: Ends): readonly string[] =>
   [...ends]
     .filter(([, { isClient }]) => !isClient)
     .map(
       ([node, { role, peers }]) =>
-        `${node} is ${role} and has changed ${Math.max(0, ...peers.map(({ outOfSyncKiB }) => outOfSyncKiB))} KiB`,
+        `${node} is ${role} with ${Math.max(0, ...peers.map(({ outOfSyncKiB }) => outOfSyncKiB))} KiB out of sync`,
     );

@@ -13,11 +13,11 @@ import { repairRefused } from './repair-faults.ts';
 
 export interface Repairs {
   readonly plan: Plan;
-  /** Troubles against which the plan does nothing. */
+  /** Problems that the plan does not repair. */
   readonly left: readonly string[];
 }
 
-/** Every repair that loses nothing. Changes nothing. Faults: those of `NodeAgent`. */
+/** Plans every repair that loses no data. Read-only. Throws the faults of `NodeAgent`. */
 export async function proposeRepairs(
   reading: StorageReading,
   wished: ReadonlyMap<string, WishedCopies>,
@@ -55,12 +55,12 @@ export async function proposeRepairs(
   const left = storageReport(reading)
     .filter(({ kind, name }) => kind !== 'volume' || !mended.has(name))
     .flatMap(({ kind, name, node, troubles }) =>
-      troubles.slice(0, 1).map((why) => `${kind} ${name}${kind === 'pool' ? ` of ${node}` : ''}: ${why}`),
+      troubles.slice(0, 1).map((why) => `${kind} ${name}${kind === 'pool' ? ` on ${node}` : ''}: ${why}`),
     );
   return { plan: [...mended.values()].flat(), left: [...new Set([...left, ...short.map(({ reason }) => reason)])] };
 }
 
-/** The end of a split brain, in which the copy on `victim` gives way. Changes nothing. Fault `agent/repair-refused`. */
+/** Plans to resolve a split brain by discarding the changes on `victim`. Read-only. Fault `agent/repair-refused`. */
 export async function proposeDiscard(
   reading: StorageReading,
   { resource, victim }: { readonly resource: string; readonly victim: string },
@@ -92,9 +92,9 @@ function linkSteps(volume: Volume, ends: Ends, deps: RepairDeps): Plan {
     .map(([node]) => moveResync(volume, deps, node));
 }
 
-/** A node has a copy with a disk; whether that is filled is for `awaitWhole`. */
+/** Gives a node a diskful replica. `awaitWhole` waits for the resync. */
 export function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairDeps): Step {
-  // A disk that fails again is not tried over and over.
+  // Only one attempt, so that a disk that fails again is not reattached in a loop.
   let wasTried = false;
   return {
     ...{ id: `copy/${resource}/${node}`, title, machine: node },
@@ -103,8 +103,8 @@ export function copyStep({ resource, node, title, order }: CopyOrder, { read, te
       const part = (await read(signal)).replicas.find((one) => one.resource === resource && one.node === node);
       if (part !== undefined && !part.isDiskless && !isDetached(part)) return done;
       return wasTried
-        ? blocked('it has no disk yet; if that is dead: docs/runbooks/dead-disk.md')
-        : todo('it has no disk');
+        ? blocked('the replica is still Diskless; if the disk has failed, see docs/runbooks/dead-disk.md')
+        : todo('no diskful replica on this node');
     },
     async apply(_found, signal) {
       await tell(order, signal);

@@ -5,14 +5,14 @@ import { type NodeAgent, nodeAgent } from '../node-agent/node-agent.ts';
 import { readKnownStorage } from '../read-storage-report.ts';
 
 export interface RepairDeps {
-  /** Never a list that nobody has filled. Fault `agent/no-linstor`. */
+  /** Reads LINSTOR. Throws `agent/no-linstor` instead of returning an empty reading. */
   readonly read: (signal: AbortSignal) => Promise<StorageReading>;
   readonly tell: (order: LinstorOrder, signal: AbortSignal) => Promise<void>;
   readonly agent: Pick<NodeAgent, 'listen' | 'link'>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
 }
 
-/** Joins the steps of a repair to the LINSTOR and the node agents of a rack. */
+/** Builds the dependencies of the repair steps from a rack's LINSTOR and node agents. */
 export const repairDeps = ({ cluster: { kube }, options, ports: { clock } }: OpenRack): RepairDeps => ({
   clock,
   agent: nodeAgent(options.rackFile.spec, kube, clock),

@@ -8,7 +8,7 @@ import { type StorageRepair, storageRepair } from './run-storage-repair.ts';
 
 const giveUp = (options: StorageRepair) => storageRepair({ ...options, giveUp: ['n3', 'data'] });
 
-/** The copy of `orders` on n3 has met an error of its disk. */
+/** The replica of `orders` on n3 was detached after a disk error. */
 async function afterError() {
   const rack = new StorageRack({ pools: [{ model: 'a' }] });
   await rack.run(storageApply);
@@ -20,40 +20,40 @@ async function afterError() {
 }
 
 describe('storage repair', () => {
-  it('leads from a dead disk to three current copies, and says meanwhile that one is missing', async () => {
+  it('restores three UpToDate replicas after a disk failure and reports the missing one meanwhile', async () => {
     const { rack, states } = await afterError();
     rack.disksOf('n3').splice(0, 1, emptyDisk('a9'));
     expect(await rack.run(giveUp, 'n3')).toBe('done');
-    expect(await rack.run(storageRepair)).toMatch(/^agent\/storage-not-mended.*2 of 3 copies/);
+    expect(await rack.run(storageRepair)).toMatch(/^agent\/storage-not-mended.*2 of 3 replicas/);
     for (const job of [storageWipe, storageApply, storageRepair]) expect(await rack.run(job, 'n3')).toBe('done');
     expect([await states(), await rack.run(storageRepair)]).toEqual(['UpToDate,UpToDate,UpToDate', 'shown']);
   });
 
-  it('attaches a copy again once its pool has room, and not before', async () => {
+  it('reattaches a replica only once its pool has free space', async () => {
     const { rack, states } = await afterError();
     const { pools } = rack.linstor;
     const full = pools.view().map((pool) => ({ ...pool, free_capacity: 0 }));
     vi.spyOn(pools, 'view').mockReturnValueOnce(full);
-    expect(await rack.run(storageRepair)).toContain('pool data of n3: less than a tenth');
+    expect(await rack.run(storageRepair)).toContain('pool data on n3: less than 10%');
     expect(await states()).toContain('Diskless');
     expect([await rack.run(storageRepair), await states()]).toEqual(['done', 'UpToDate,UpToDate,UpToDate']);
   });
 
-  it('gives up no pool without the name of its machine, and none with an only copy', async () => {
+  it('does not remove a pool without confirmation or with the only replica of a volume', async () => {
     const { rack, volumes } = await afterError();
     expect(await rack.run(giveUp, 'lab')).toContain('installer/not-approved');
     volumes.make('scratch', 'data', ['n3']);
-    expect(await rack.run(giveUp, 'n3')).toContain('scratch has its only copy there');
+    expect(await rack.run(giveUp, 'n3')).toContain('scratch has its only replica in this pool');
     expect(volumes.withoutDisk.get('orders n3')).toBe('detached');
   });
 
-  it('keeps a copy when another one is seen to fail 20 seconds after the plan', async () => {
+  it('keeps a replica when another one fails 20 seconds after planning', async () => {
     const { rack, volumes } = await afterError();
     const [begun, view] = [rack.clock.monotonic(), volumes.view.bind(volumes)];
     vi.spyOn(volumes, 'view').mockImplementation(() =>
       view((node) => node !== 'n1' || rack.clock.monotonic() - begun < seconds(20)),
     );
-    expect(await rack.run(giveUp, 'n3')).toContain('n1 does not say whether its copy is good');
+    expect(await rack.run(giveUp, 'n3')).toContain('n1 has not reported its disk state');
     expect(volumes.uses('n3', 'data')).toBe(true);
   });
 });

@@ -14,12 +14,15 @@ import { notMended } from './repair-faults.ts';
 
 export interface StorageRepair {
   readonly approval: Approval;
-  /** At most one of the two; then nothing else is repaired. */
+  /** At most one of `discard` and `giveUp` is set. With either, no other repair runs. */
   readonly discard?: readonly [machine: string, volume: string] | undefined;
   readonly giveUp?: readonly [machine: string, pool: string] | undefined;
 }
 
-/** Mends the volumes of LINSTOR. Data are given up only where they are named, and their machine's name is typed. Never throws. */
+/**
+ * Repairs LINSTOR volumes. Data is discarded only if a flag names it and the operator types the machine's name. Never
+ * throws.
+ */
 export const runStorageRepair = (options: RackOptions & StorageRepair, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, storageRepair);
 
@@ -38,19 +41,23 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
       return offer(rack, approval, {
         plan,
         losing: [node],
-        done: `${node} has no pool ${pool} any more`,
+        done: `pool ${pool} was removed from ${node}`,
         next: `rackwright storage wipe --machine ${node}`,
       });
     }
     if (discard !== undefined) {
       const [victim, resource] = discard;
       const plan = await proposeDiscard(reading, { resource, victim }, deps, stop);
-      return offer(rack, approval, { plan, losing: [victim], done: `all copies of ${resource} are equal again` });
+      return offer(rack, approval, { plan, losing: [victim], done: `all replicas of ${resource} are in sync again` });
     }
     const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
     const { plan, left } = await proposeRepairs(reading, wished, deps, stop);
-    for (const trouble of left) emit({ type: 'plan.doubted', reason: `Not mended by this: ${trouble}.` });
-    const outcome = await offer(rack, approval, { plan, losing: [], done: 'the volumes of the plan are whole again' });
+    for (const trouble of left) emit({ type: 'plan.doubted', reason: `Not repaired by this plan: ${trouble}.` });
+    const outcome = await offer(rack, approval, {
+      plan,
+      losing: [],
+      done: 'the volumes in the plan are healthy again',
+    });
     if (left.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw notMended({ troubles: left });
     return outcome;
   },
@@ -58,7 +65,7 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
 
 interface Offer {
   readonly plan: Plan;
-  /** Machines whose data are given up. */
+  /** The machines on which data is discarded. */
   readonly losing: readonly string[];
   readonly done: string;
   readonly next?: string;
@@ -73,6 +80,6 @@ async function offer(rack: OpenRack, approval: Approval, { plan, losing, ...end 
     { spec: { ...spec, machines }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     plan,
   );
-  const ask = () => askApproval(view, losing, approval, 'gives up data of volumes on');
+  const ask = () => askApproval(view, losing, approval, 'discards volume data on');
   return runProposal(rack, { ...end, view, ask, assumed: 'flags', plan: () => plan });
 }
