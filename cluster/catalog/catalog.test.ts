@@ -23,17 +23,17 @@ const racks: readonly (readonly [string, RackSpec])[] = [1, 2, 3, 9].map((nodes)
 ]);
 const withSource = catalog.filter(({ chart, manifest }) => (chart ?? manifest) !== undefined);
 
-/** Every value that is set, by its path; a list is a value. */
+/** Lists the path of every value that is set. A list counts as one value. */
 const leavesOf = (values: unknown, path: readonly string[] = []): (readonly string[])[] =>
   typeof values === 'object' && values !== null && !Array.isArray(values) && Object.keys(values).length > 0
     ? Object.entries(values).flatMap(([key, value]) => leavesOf(value, [...path, key]))
     : [path];
 
-/** Kinds that every API server has. */
+/** Built-in Kubernetes kinds. */
 const builtIn = /^(v1|apps\/v1|storage\.k8s\.io\/v1|rbac\.authorization\.k8s\.io\/v1) /;
 
 describe('the catalog', () => {
-  it('has each component once, in a folder of its name', async () => {
+  it('has each component once, in a folder named after it', async () => {
     for (const { id } of catalog) {
       const module = (await import(`./${id}/${id}.ts`)) as Record<string, unknown>;
       expect(Object.values(module)).toContain(catalog.find((one) => one.id === id));
@@ -41,22 +41,25 @@ describe('the catalog', () => {
     expect(new Set(catalog.map(({ id }) => id)).size).toBe(catalog.length);
   });
 
-  it('has a template that is a component as it stands', () => {
+  it('has a template that is a valid component', () => {
     const facts = platformFacts(everything, catalog);
     const release = chartObjects(template, template.chart!, template.values!(facts), facts);
     expect([...release, ...template.config!(facts)].flatMap(problemsOf)).toEqual([]);
     expect(catalog.map(({ id }) => id)).toEqual(expect.arrayContaining([...template.needs!, ...template.after!]));
   });
 
-  it.each(withSource.map((one) => [one.id, one] as const))('sets only values that %s has', (id, component) => {
-    const { hasValue } = chartFacts(id);
-    for (const [, rack] of racks) {
-      const values = leavesOf(component.values?.(platformFacts(rack, catalog)) ?? {});
-      expect(values.filter((path) => path.length > 0 && !hasValue(path))).toEqual([]);
-    }
-  });
+  it.each(withSource.map((one) => [one.id, one] as const))(
+    'sets only values that the chart of %s defines',
+    (id, component) => {
+      const { hasValue } = chartFacts(id);
+      for (const [, rack] of racks) {
+        const values = leavesOf(component.values?.(platformFacts(rack, catalog)) ?? {});
+        expect(values.filter((path) => path.length > 0 && !hasValue(path))).toEqual([]);
+      }
+    },
+  );
 
-  it('gives Cozystack only values that its platform has', () => {
+  it('sets only values that the Cozystack platform chart defines', () => {
     const values = leavesOf(
       dig(cozystackPackage(rackWith({ profile: 'cozystack' })), 'spec', 'components', 'platform', 'values'),
     );
@@ -64,7 +67,7 @@ describe('the catalog', () => {
     expect(values.filter((path) => !chartFacts('cozystack').hasValue(path))).toEqual([]);
   });
 
-  it('keeps whatever defines a kind that tenants have objects of: they would go with its definition', () => {
+  it('keeps components whose CRDs tenants use, because deleting a CRD deletes its objects', () => {
     const groups = everyTemplate(everything).map(({ apiVersion }) => apiVersion.split('/')[0] ?? '');
     const defining = withSource.filter(({ id }) =>
       chartFacts(id).objects.some(
@@ -75,18 +78,18 @@ describe('the catalog', () => {
     expect(defining.filter(({ isKept }) => !isKept).map(({ id }) => id)).toEqual([]);
   });
 
-  it('would notice a value that a chart does not have', () => {
+  it('detects a value that a chart does not define', () => {
     expect(chartFacts('cilium').hasValue(['kubeProxyReplacment'])).toBe(false);
     expect(chartFacts('cilium').hasValue(['operator', 'replicas'])).toBe(true);
   });
 
-  it.each(withSource.map((one) => [one.id, one] as const))('pins the version and names the images of %s', (id, one) => {
+  it.each(withSource.map((one) => [one.id, one] as const))('pins the version and lists the images of %s', (id, one) => {
     const { version, images } = chartFacts(id);
     expect((one.chart ?? one.manifest)?.version).toBe(version);
     expect([...one.images]).toEqual(expect.arrayContaining([...images]));
   });
 
-  it('has a digest or a commit of every chart and manifest, but of five for which none was to be had', () => {
+  it('has a digest or commit for every chart and manifest except five that publish none', () => {
     const isKnown = (source: Chart | Manifest | undefined) =>
       source === undefined || /^[0-9a-f]{64}$/.test(source.digest ?? '') || /^[0-9a-f]{40}$/.test(source.commit ?? '');
     const lacking = [flux as Component, ...catalog].filter(
@@ -101,7 +104,7 @@ describe('the catalog', () => {
     ]);
   });
 
-  it('has Flux fetch what lies in git by its commit, for a tag can be moved', () => {
+  it('pins git sources by commit, because a tag can move', () => {
     const layers = platformLayers(everything);
     const inGit = layers.flatMap(
       ({ manifest }) => manifest?.url.match(/^.*(raw\.githubusercontent|\?ref=).*$/)?.[0] ?? [],
@@ -112,27 +115,30 @@ describe('the catalog', () => {
     expect(repositories.map((one) => dig(one, 'spec', 'ref'))).toEqual([{ commit: kamaji.chart?.commit }]);
   });
 
-  it('knows the release of no image that it does not run: a new version takes its row along', () => {
+  it('has release digests only for images that are in use', () => {
     expect(catalog.flatMap(({ images }) => images)).toEqual(expect.arrayContaining(Object.keys(releasedImages)));
     for (const digest of Object.values(releasedImages)) expect(digest).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it.each(withSource.map((one) => [one.id, one] as const))('lets the pods of %s into its namespace', (id, one) => {
-    const isPrivileged = one.namespace?.privileged ?? one.namespace?.name === 'kube-system';
-    expect(isPrivileged || !chartFacts(id).needsPrivileged).toBe(true);
-  });
+  it.each(withSource.map((one) => [one.id, one] as const))(
+    'gives the namespace of %s a Pod Security level that admits its pods',
+    (id, one) => {
+      const isPrivileged = one.namespace?.privileged ?? one.namespace?.name === 'kube-system';
+      expect(isPrivileged || !chartFacts(id).needsPrivileged).toBe(true);
+    },
+  );
 
-  it.each(racks)('makes objects that their definitions accept, on %s', (_, rack) => {
+  it.each(racks)('renders objects that match their CRDs, on %s', (_, rack) => {
     const objects = platformLayers(rack).flatMap((layer) => layer.objects);
     const refused = objects.flatMap((object: KubeObject) => {
       const kind = `${object.apiVersion} ${object.kind}`;
       if (builtIn.test(kind)) return [];
-      return (problemsOf(object) ?? [`there is no definition of ${kind}`]).map((problem) => `${kind} ${problem}`);
+      return (problemsOf(object) ?? [`there is no CRD for ${kind}`]).map((problem) => `${kind} ${problem}`);
     });
     expect(refused).toEqual([]);
   });
 
-  it('knows no cluster domain but that of the rack file', () => {
+  it('uses only the cluster domain from the rack file', () => {
     const text = JSON.stringify(
       platformLayers({ ...everything, cluster: { ...everything.cluster, dnsDomain: 'x.y' } }),
     );

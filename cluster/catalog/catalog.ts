@@ -40,7 +40,7 @@ import { storage } from './storage/storage.ts';
 import { verticalPodAutoscaler } from './vertical-pod-autoscaler/vertical-pod-autoscaler.ts';
 import { victoriaMetrics } from './victoria-metrics/victoria-metrics.ts';
 
-/** Every component that there is, from the network up. */
+/** All components, starting with the network. */
 export const catalog: readonly Component[] = [
   gatewayApi,
   cilium,

@@ -17,7 +17,7 @@ const rowOf = (one: Component) => {
   const { id, title, purpose, chart, manifest, license = '', upstream, note, needs = [] } = one;
   const source = chart ?? manifest;
   const name = `\`${id}\``;
-  const what = `${title}: ${purpose}${upstream === undefined ? '' : ` (its project is ${upstream})`}${note === undefined ? '' : `. ${note}`}`;
+  const what = `${title}: ${purpose}${upstream === undefined ? '' : ` (upstream is ${upstream})`}${note === undefined ? '' : `. ${note}`}`;
   return [
     name,
     what,
@@ -26,22 +26,13 @@ const rowOf = (one: Component) => {
     license,
     needs.join(', '),
     one === flux ? 'always' : (smallestProfile(one) ?? 'by `with`'),
-    one.isKept ? 'stays' : 'goes',
+    one.isKept ? 'stays' : 'is pruned',
   ];
 };
 
-it('is in docs/platform.md as the catalog has it', async () => {
+it('matches the table in docs/platform.md', async () => {
   const rows = [
-    [
-      'component',
-      'what it is for',
-      'version',
-      'digest or commit',
-      'licence',
-      'needs',
-      'from profile',
-      'when left out later',
-    ],
+    ['component', 'purpose', 'version', 'digest or commit', 'licence', 'needs', 'from profile', 'when removed later'],
     ['---', '---', '---', '---', '---', '---', '---', '---'],
     ...[flux, ...catalog].map(rowOf),
   ];

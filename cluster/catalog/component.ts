@@ -3,80 +3,82 @@ import type { PlatformFacts } from './platform-facts.ts';
 import type { ReadyRule } from './ready-rule.ts';
 
 /**
- * One system of the platform, and all that is known of it. Each has a folder of its own in `cluster/catalog`, which exports
- * exactly this; CONTRIBUTING.md says how to add one.
+ * A platform component. Each has its own folder in `cluster/catalog`, which exports one of these. CONTRIBUTING.md
+ * explains how to add one.
  */
 export interface Component {
-  /** Name of its folder, of its Kustomization and of its Helm release. */
+  /** The name of its folder, Kustomization and Helm release. */
   readonly id: string;
   readonly title: string;
-  /** What it is for: a line of the table in docs/platform.md. */
+  /** Its description in the table in docs/platform.md. */
   readonly purpose: string;
-  /** SPDX; a gate has none. */
+  /** SPDX identifier. Gates have none. */
   readonly license?: string;
-  /** Set when its project does not go on. */
+  /** Set if the upstream project is no longer maintained. */
   readonly upstream?: 'archived' | 'dormant' | 'retired';
-  /** What an operator has to know or do beside it. */
+  /** Anything else that an operator must know or do. */
   readonly note?: string;
   readonly chart?: Chart;
   readonly manifest?: Manifest;
-  /** Where it runs. `privileged`: its pods are more than Talos' default level, `baseline`, lets in. */
+  /** Its namespace. `privileged` means that its pods exceed `baseline`, the default Pod Security level of Talos. */
   readonly namespace?: { readonly name: string; readonly privileged?: true };
-  /** Values of its chart that differ from the chart's own. */
+  /** Helm values that override the chart's defaults. */
   readonly values?: (facts: PlatformFacts) => HelmValues;
-  /** Objects of ours that are applied along with chart and manifest. */
+  /** Extra objects that are applied together with the chart and manifest. */
   readonly objects?: (facts: PlatformFacts) => readonly KubeObject[];
-  /** Objects of ours that can only be applied once those are ready, because they define their kinds. */
+  /** Custom resources that are applied once the chart and manifest are ready, because those install the CRDs. */
   readonly config?: (facts: PlatformFacts) => readonly KubeObject[];
-  /** When objects of ours are ready, where their kinds do not say it by a condition `Ready`. */
+  /** Readiness rules for objects whose kind has no `Ready` condition. */
   readonly ready?: readonly ReadyRule[];
-  /** Objects of somebody else that have to be ready, too. */
+  /** Objects created by others that must also be ready. */
   readonly watches?: readonly ObjectReference[];
-  /** Components that have to be ready before; they are selected along with it. */
+  /** Components that must be ready first. They are selected automatically. */
   readonly needs?: readonly string[];
-  /** Components that come before where they are selected anyway. */
+  /** Components that must be ready first, but only if they are selected anyway. */
   readonly after?: readonly string[];
-  /** The gate that is not passed before this is ready. */
+  /** The gate that stays closed until this component is ready. */
   readonly provides?: Gate;
-  /** What it asks of the machines, which have to have it when they are installed. */
+  /** What it requires of the machines. These must be in place at install time. */
   readonly node?: NodeNeeds;
-  /** Every image that it runs, those of its `config` too, as far as they are known. */
+  /** Every known image that it runs, including those of its `config`. */
   readonly images: readonly string[];
-  /** Releases that its operator fetches by itself, as `NAME:VERSION` in a mirror. */
+  /** Releases that its operator downloads itself, as `NAME:VERSION` in a mirror. */
   readonly providers?: (facts: PlatformFacts) => readonly string[];
-  /** Data, machines or the network of others are lost with it: Flux leaves it running when it is no longer in the platform. */
+  /**
+   * Removing it would destroy data, VMs or the network, so Flux leaves it running when it is removed from the platform.
+   */
   readonly isKept?: true;
-  /** How long it may take to get ready; 10 when left out. */
+  /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
 }
 
-/** A gate is a component, too: one that needs all that provide it. */
+/** A gate is a component that depends on all components that provide it. */
 export type Gate = 'network' | 'storage';
 
 export interface Chart {
-  /** `https://` of a Helm repository, or `oci://` of what holds the chart under its name. */
+  /** The `https://` URL of a Helm repository, or the `oci://` URL under which the chart is stored by name. */
   readonly repository: string;
   readonly name: string;
   readonly version: string;
-  /** SHA-256 of the packed chart, where its repository tells it. */
+  /** SHA-256 of the packaged chart, if its repository publishes one. */
   readonly digest?: string;
-  /** The repository is one of git, and has the chart in this folder at the tag `version`. */
+  /** Set for a git repository: the chart's folder at the tag `version`. */
   readonly folder?: string;
-  /** What that tag stood for, and what Flux fetches. */
+  /** The commit that the tag pointed to. Flux fetches this. */
   readonly commit?: string;
-  /** Its definitions cannot be used, and come by the manifest. */
+  /** The chart's CRDs are unusable, so the manifest installs them. */
   readonly skipsDefinitions?: true;
 }
 
-/** Objects that a project publishes as a file, or as a folder of a git repository in the words of kustomize. What lies in git is named by its commit. */
+/** Objects that a project publishes as a file, or as a kustomize folder in git. Git URLs are pinned to a commit. */
 export interface Manifest {
   readonly url: string;
   readonly version: string;
   /** SHA-256 of the file. */
   readonly digest?: string;
-  /** Of a folder: the one that `url` names. */
+  /** For a kustomize folder: the commit in `url`. */
   readonly commit?: string;
-  /** What kustomize is to change of it. */
+  /** Changes that kustomize applies to it. */
   readonly changes?: {
     readonly images?: readonly { readonly name: string; readonly newTag: string }[];
     readonly patches?: (facts: PlatformFacts) => readonly ManifestPatch[];
@@ -98,12 +100,12 @@ export interface ObjectReference {
 }
 
 export interface NodeNeeds {
-  /** Of the Image Factory: `siderolabs/drbd`. */
+  /** Image Factory extensions, such as `siderolabs/drbd`. */
   readonly extensions?: readonly string[];
-  /** The subnet of pods is at least as wide as this: 20 for a /20. */
+  /** The longest allowed prefix of the pod subnet: 20 requires a /20 or larger. */
   readonly longestPodPrefix?: number;
-  /** Addresses that it takes for itself on each node. */
+  /** A subnet that the component reserves on every node. */
   readonly ownSubnet?: string;
-  /** A patch of the Talos config of every machine. */
+  /** A machine config patch for every machine. */
   readonly config?: Readonly<Record<string, unknown>>;
 }

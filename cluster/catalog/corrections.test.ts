@@ -9,22 +9,22 @@ const made = (id: string, kind: string, nodes = 3) =>
     .flatMap((layer) => (layer.component.id === id ? layer.objects : []))
     .find((one) => one.kind === kind);
 
-/** Stand-ins take any values, so only this holds what the real charts were seen to need. */
-describe('where a chart would not work as it is', () => {
+/** The fakes accept any values, so only these tests cover what the real charts were observed to need. */
+describe('chart workarounds', () => {
   it.each([
-    ['oncall', 'makes no Ingress for a host with a port', 'ingress.enabled', false],
+    ['oncall', 'creates no Ingress for a host with a port', 'ingress.enabled', false],
     [
       'seaweedfs',
-      'tells buckets where S3 answers',
+      'gives buckets the S3 endpoint',
       'cosi.endpoint',
       'http://seaweedfs-s3.seaweedfs.svc.cluster.local:8333',
     ],
-    ['loki', 'replaces its gateway on a single node', 'gateway.deploymentStrategy.type', 'Recreate'],
+    ['loki', 'recreates its gateway on a single node', 'gateway.deploymentStrategy.type', 'Recreate'],
   ])('%s %s', (id, _, path, value) => {
     expect(made(id, 'HelmRelease')).toHaveProperty(`spec.values.${path}`, value);
   });
 
-  it('one from git runs the image of its tag, and is packed anew with each tag', () => {
+  it('a git chart runs the image of its tag and is repackaged for each tag', () => {
     const inGit = catalog.filter(({ chart }) => chart?.folder !== undefined);
     expect(inGit).not.toEqual([]);
     for (const { id, chart } of inGit) {
@@ -33,7 +33,7 @@ describe('where a chart would not work as it is', () => {
     }
   });
 
-  it('Multus finds the pods of Talos and waits for Cilium, which leaves it alone', () => {
+  it('Multus uses the Talos netns path and waits for Cilium, which keeps its CNI config', () => {
     const tree = renderTree(rackWith({ with: ['multus'] }));
     const textOf = (path: string) => tree.find((file) => file.path === `platform/${path}`)?.text;
     expect(textOf('multus/kustomization.yaml')).toMatch(/\/var\/run\/netns[^]*05-cilium\.conflist/);
@@ -46,7 +46,7 @@ describe('where a chart would not work as it is', () => {
     });
   });
 
-  it('the database of OnCall lets a single node be drained', () => {
+  it('the OnCall database does not block draining a single node', () => {
     expect(made('oncall', 'Cluster', 1)).toHaveProperty('spec.enablePDB', false);
   });
 });

@@ -3,12 +3,12 @@ import { isInSubnet } from '../../core/values/ipv4.ts';
 
 type Mirror = NonNullable<RackSpec['registries']>['mirrors'][string];
 
-/** `registry`: the one that is replaced, or `*`. */
+/** `registry` is the mirrored registry, or `*`. */
 export type ImageMirror = Mirror & { readonly registry: string };
 
 /**
- * The mirrors of the machines, as far as tenants reach them. The network of the machines stays closed to them: who could push to a
- * mirror there would choose what the machines run.
+ * Lists the registry mirrors that tenants can reach. The machine network is closed to tenants, because push access to a
+ * mirror there would control what the machines run.
  */
 export const mirrorsForTenants = ({ registries, network }: RackSpec): readonly ImageMirror[] =>
   Object.entries(registries?.mirrors ?? {}).flatMap(([registry, mirror]) => {

@@ -5,7 +5,7 @@ import type { NodeNeeds } from './component.ts';
 import { selectComponents } from './select-components.ts';
 import { storageNeeds } from './storage/storage-needs.ts';
 
-/** What the platform and the pools of a rack file ask of its machines. `id`: the component that asks; the pools have none. */
+/** Lists what the platform and the pools require of the machines. `id` is the requiring component; pools have none. */
 export function nodeNeeds(spec: RackSpec): readonly (NodeNeeds & { readonly id?: string })[] {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);
   const asking = isCozystack(spec)

@@ -6,48 +6,50 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Pins, pinsOf } from '../charts/pins.ts';
 import { type ImageMirror, mirrorsForTenants } from './image-mirrors.ts';
 
-/** The pools of one name. */
+/** All pools with the same name. */
 export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
   readonly isLocal: boolean;
-  /** How many machines have one, and the names of those that are known yet. */
+  /** The number of machines with this pool, and the names of those that are already known. */
   readonly nodes: number;
   readonly machines: readonly string[];
-  /** In how many failure domains they stand; 0 unless the rack file says it of each. */
+  /** The number of failure domains that they span. 0 unless the rack file sets one for each machine. */
   readonly zones: number;
 }
 
-/** What the values of a component may depend on. Equal facts give equal objects. */
+/** The inputs that a component's values may depend on. Equal facts render equal objects. */
 export interface PlatformFacts {
   readonly dnsDomain: string;
   readonly podSubnet: string;
   readonly serviceSubnet: string;
   /** Addresses of the control planes. */
   readonly controlPlanes: readonly string[];
-  /** How many machines run workloads. */
+  /** The number of machines that run workloads. */
   readonly nodes: number;
-  /** How many machines can hold copies of volumes: those with the usual pool, or all of them where the rack file names none. */
+  /**
+   * The number of machines that can hold replicas: those with the default pool, or all if the rack file has no pools.
+   */
   readonly storageNodes: number;
   readonly pools: readonly PoolFacts[];
-  /** How many copies a replicated volume is to have, where there are machines for them. */
+  /** The desired replica count of a replicated volume, given enough machines. */
   readonly copies: number;
-  /** Of the node agent. */
+  /** The node agent image. */
   readonly agentImage: string | undefined;
-  /** Ranges for Services of type LoadBalancer. */
+  /** Address ranges for LoadBalancer Services. */
   readonly serviceAddresses: readonly string[];
-  /** Where charts come from when they do not come from the internet. */
+  /** The chart mirror, if charts are not fetched from upstream. */
   readonly mirror: PlatformSettings['source'];
-  /** Where machines of tenants get their images. */
+  /** The registry mirrors for tenant VMs. */
   readonly imageMirrors: readonly ImageMirror[];
   readonly pins: Pins;
-  /** Whether a component is in the platform, too. */
+  /** Whether the platform includes a component. */
   readonly has: (component: string) => boolean;
-  /** So many replicas as are wished, or as many as there are nodes for them. */
+  /** Caps a desired replica count at the number of nodes. */
   readonly replicas: (wished: number) => number;
-  /** The same for what needs a majority of its replicas: three or one. */
+  /** The replica count for workloads that need a quorum. */
   readonly voters: 1 | 3;
 }
 
-/** The facts of a rack file. Machines that a class is still to choose count by its `count`. */
+/** Derives the facts from a rack file. Machines that a class has not matched yet are counted by its `count`. */
 export function platformFacts(spec: RackSpec, components: readonly { readonly id: string }[]): PlatformFacts {
   const { cluster, platform, machines, classes = {} } = spec;
   const ids = new Set(components.map(({ id }) => id));
@@ -84,7 +86,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     serviceSubnet: cluster.serviceSubnet,
     controlPlanes: machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
     nodes,
-    // LINSTOR has a satellite on control planes, too, whatever else runs there.
+    // LINSTOR also runs satellites on control planes, whether or not they run workloads.
     storageNodes: count(withPool(usualPool)) || nodes,
     pools: pools.filter((pool) => pool.nodes > 0),
     copies: spec.storage?.replicas ?? 3,

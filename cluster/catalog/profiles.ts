@@ -10,10 +10,10 @@ const distro = [
   ...['rabbitmq-operator', 'rabbitmq-topology'],
 ];
 
-/** What each profile begins with; what these need comes along. */
+/** The components of each profile. Their dependencies are added automatically. */
 export const profiles: Readonly<Record<PlatformSettings['profile'], readonly string[]>> = {
   none: [],
-  // It has a catalog of its own.
+  // Cozystack has its own catalog.
   cozystack: [],
   minimal,
   distro,

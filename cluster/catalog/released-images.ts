@@ -1,6 +1,9 @@
 /**
- * What the tags of images stood for when their project released them, of those that it does not name by a digest itself. Each is of the
- * index for all processors. Tags that are built anew by design have no row. Decision 253 says whose word counts.
+ * The digest that each image tag had at release, for images that upstream does not pin itself. Each is the digest of
+ * the multi-architecture index. Tags that are rebuilt by design are not listed.
+ *
+ * The digests come from a project's own files or image lists, or from two unrelated users who agree; they were not
+ * read from the registries. `platform pin` compares against them, and they are never deployed by themselves.
  */
 export const releasedImages: Readonly<Record<string, string>> = {
   'chrislusf/seaweedfs:4.31': 'e14ad400e28c811fe8426dc08abf248ec722b9f017713290a9b84a54557f45c2',

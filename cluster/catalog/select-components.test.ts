@@ -9,12 +9,12 @@ const select = (platform: object, cni: 'none' | 'flannel' = 'none') =>
 const idsOf = (platform: object) => select(platform).components.map(({ id }) => id);
 
 describe('selectComponents', () => {
-  it('brings a network, certificates, storage and a load balancer with the smallest profile', () => {
+  it('selects a CNI, certificates, storage and a load balancer for the minimal profile', () => {
     const expected = ['cilium', 'network', 'cert-manager', 'snapshot-controller', 'linstor', 'storage', 'metallb'];
     expect(idsOf({}).toSorted()).toEqual(expected.toSorted());
   });
 
-  it.each(Object.keys(profiles))('has all that the profile %s needs, each before what needs it', (profile) => {
+  it.each(Object.keys(profiles))('selects all dependencies of profile %s in dependency order', (profile) => {
     const { components, problems } = select({ profile });
     expect(problems).toEqual([]);
     components.forEach((one, at) => {
@@ -23,7 +23,7 @@ describe('selectComponents', () => {
     });
   });
 
-  it('brings what is wished with all that it needs', () => {
+  it('adds a requested component with its dependencies', () => {
     expect(idsOf({ profile: 'none', with: ['snapshot-controller'] })).toEqual([
       'network',
       'cert-manager',
@@ -31,7 +31,7 @@ describe('selectComponents', () => {
     ]);
   });
 
-  it('leaves the network to Talos where Talos brings it', () => {
+  it('selects no CNI when Talos provides one', () => {
     const { components, problems } = select({ without: ['cilium'] }, 'flannel');
     expect(problems).toEqual([]);
     expect(components[0]?.id).toBe('network');
@@ -45,7 +45,7 @@ const ourNames: Readonly<Record<string, string>> = {
   'capi-providers-cpprovider': 'cluster-api',
 };
 
-/** `release: what it needs`, of Cozystack 1.6.2. */
+/** The dependencies of each release in Cozystack 1.6.2, as `release: dependencies`. */
 const cozystack = new Map(
   readFileSync(new URL('../../test/catalog/cozystack-order.txt', import.meta.url), 'utf8')
     .trim()
@@ -56,8 +56,8 @@ const cozystack = new Map(
     }),
 );
 
-describe('the order', () => {
-  it('is that of Cozystack for what both have', () => {
+describe('the dependency order', () => {
+  it('matches Cozystack for the components that both have', () => {
     const { components } = select({ profile: 'full' });
     const ids = components.map(({ id }) => id);
     const pairs = ids.flatMap((id) => (cozystack.get(id) ?? []).map((need) => [need, id] as const));

@@ -3,19 +3,19 @@ import { catalog } from './catalog.ts';
 import type { Component } from './component.ts';
 import { profiles } from './profiles.ts';
 
-/** Something in `platform` of a rack file that cannot be, at a path into the rack file. */
+/** An invalid `platform` setting, with its path in the rack file. */
 export interface PlatformProblem {
   readonly path: readonly (string | number)[];
   readonly message: string;
 }
 
 export interface SelectedPlatform {
-  /** What each needs comes before it. */
+  /** In dependency order. */
   readonly components: readonly Component[];
   readonly problems: readonly PlatformProblem[];
 }
 
-/** The components that a rack file asks for, with all that they need, and what of it contradicts itself. */
+/** Selects the components of a rack file with their dependencies, and reports conflicting settings. */
 export function selectComponents(platform: PlatformSettings | undefined, cni: 'none' | 'flannel'): SelectedPlatform {
   if (platform === undefined || platform.profile === 'cozystack') return { components: [], problems: [] };
   const problems: PlatformProblem[] = [];
@@ -23,7 +23,7 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
     problems.push({ path: ['platform', ...path], message });
   const known = (id: string, path: readonly (string | number)[]) => {
     if (find(id) !== undefined) return true;
-    refuse(path, `there is no component ${id}; allowed: ${catalog.map((one) => one.id).join(', ')}`);
+    refuse(path, `unknown component ${id}; allowed: ${catalog.map((one) => one.id).join(', ')}`);
     return false;
   };
   for (const id of Object.keys(platform.values)) known(id, ['values', id]);
@@ -34,8 +34,7 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
   const select = (id: string, neededBy?: string) => {
     const at = left.get(id);
     if (at !== undefined) {
-      if (neededBy !== undefined)
-        refuse(['without', at], `${neededBy} needs ${id}; allowed: leave out both, or neither`);
+      if (neededBy !== undefined) refuse(['without', at], `${neededBy} needs ${id}; allowed: exclude both or neither`);
       return;
     }
     const component = find(id);
@@ -46,7 +45,7 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
   };
   for (const id of profiles[platform.profile]) select(id);
   for (const [at, id] of platform.with.entries()) {
-    if (left.has(id)) refuse(['with', at], `${id} stands in without, too; allowed: one of the two`);
+    if (left.has(id)) refuse(['with', at], `${id} is also listed in platform.without; allowed: one of the two`);
     else if (known(id, ['with', at])) select(id);
   }
 
@@ -54,32 +53,32 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
   const network = components.find(({ provides }) => provides === 'network');
   if (network !== undefined && cni !== 'none') {
     const allowed = `allowed: cluster.cni: none, or ${network.id} under platform.without`;
-    refuse([], `brings the pod network ${network.id}, and cluster.cni brings ${cni}; ${allowed}`);
+    refuse([], `installs the CNI ${network.id}, but cluster.cni is ${cni}; ${allowed}`);
   }
   const wanting = components.find(({ needs = [] }) => needs.includes('storage'));
   if (wanting !== undefined && components.every(({ provides }) => provides !== 'storage')) {
-    refuse([], `${wanting.id} needs storage, which nothing here provides; allowed: linstor under platform.with`);
+    refuse([], `${wanting.id} needs storage, but no component provides it; allowed: linstor under platform.with`);
   }
   return { components, problems };
 }
 
 const find = (id: string) => catalog.find((one) => one.id === id);
 
-/** What has to be ready before this one; for a gate, all that provide it. */
+/** Lists the components that must be ready before this one. For a gate, those are all that provide it. */
 export const needsOf = (component: Component, among: readonly Component[]): readonly string[] => [
   ...(component.needs ?? []),
   ...(component.after ?? []).filter((id) => among.some((one) => one.id === id)),
   ...among.flatMap(({ id, provides }) => (provides === component.id ? [id] : [])),
 ];
 
-/** Each after all that it needs, and otherwise as they came. A circle is a mistake of the catalog. */
+/** Sorts by dependency and otherwise keeps the order. A cycle is a bug in the catalog. */
 function inOrder(components: readonly Component[]): readonly Component[] {
   const placed: Component[] = [];
   let left = components;
   while (left.length > 0) {
     const isFree = (one: Component) => needsOf(one, components).every((id) => left.every((other) => other.id !== id));
     const free = left.filter(isFree);
-    if (free.length === 0) throw new Error(`these need each other: ${left.map(({ id }) => id).join(', ')}`);
+    if (free.length === 0) throw new Error(`dependency cycle: ${left.map(({ id }) => id).join(', ')}`);
     placed.push(...free);
     left = left.filter((one) => !free.includes(one));
   }

@@ -7,11 +7,11 @@ export const chartMediaType = 'application/vnd.cncf.helm.chart.content.v1.tar+gz
 
 export type Origins = Pick<PlatformFacts, 'mirror' | 'pins'>;
 
-/** Where a chart is fetched: at its home, or in the mirror. */
+/** The reference from which a chart is fetched: upstream or the mirror. */
 export const chartReference = ({ repository, name, version }: Chart, mirror?: Origins['mirror']): string =>
   `${mirror?.charts ?? repository}/${name}:${version}`;
 
-/** The objects by which Flux fetches a chart, all called `id`, and the kind of the one that a release names. */
+/** Returns the Flux sources of a chart, all named `id`, and the kind that the HelmRelease refers to. */
 export function chartSources(id: string, chart: Chart, { mirror, pins }: Origins) {
   const { repository, name, version, folder, commit } = chart;
   const source = (kind: string, spec: object): KubeObject => ({
@@ -33,7 +33,7 @@ export function chartSources(id: string, chart: Chart, { mirror, pins }: Origins
     });
     return { kind: inRegistry.kind, sources: [inRegistry] };
   }
-  // In git a chart may have the same version at every tag.
+  // A chart in git may have the same version at every tag, so reconcile by revision.
   const inGit = { chart: `./${folder ?? ''}`, reconcileStrategy: 'Revision' };
   const [home, inHome] =
     folder === undefined

@@ -1,18 +1,21 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
-/** Digests, by the reference that the cluster would fetch without them. */
+/** Digests by unpinned reference. */
 export type Pins = ReadonlyMap<string, string>;
 
 export const pinsOf = ({ platform }: RackSpec): Pins => new Map(Object.entries(platform?.pins?.digests ?? {}));
 
-/** What kustomize is to change of these images. The name has the tag in it, so that another tag in the operator's values stays as it is. */
+/**
+ * The kustomize image overrides that pin these images. The name includes the tag, so a different tag in the operator's
+ * values is left alone.
+ */
 export const pinnedImages = (images: readonly string[], pins: Pins) =>
   images.flatMap((name) => {
     const digest = pins.get(name);
     return digest === undefined ? [] : [{ name, newTag: name.slice(name.lastIndexOf(':') + 1), digest }];
   });
 
-/** Objects of ours with the digest behind each image that has one. */
+/** Appends the pinned digest to every image reference in these objects that has one. */
 export function withPinnedImages<T>(value: T, pins: Pins): T {
   if (Array.isArray(value)) return value.map((one: unknown) => withPinnedImages(one, pins)) as T;
   if (typeof value !== 'object' || value === null || value.constructor !== Object) return value;

@@ -3,7 +3,7 @@ import { kubeOvn } from '../catalog/kube-ovn/kube-ovn.ts';
 import { kubevirt } from '../catalog/kubevirt/kubevirt.ts';
 import { linstor } from '../catalog/linstor/linstor.ts';
 
-/** Its packages run the same systems as our components, and ask the same of the machines. */
+/** Cozystack's packages run the same software as these components and have the same machine requirements. */
 export const cozystackNeeds: readonly Pick<Component, 'id' | 'node'>[] = [
   { ...kubeOvn, id: 'networking' },
   linstor,

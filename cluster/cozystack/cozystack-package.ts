@@ -13,7 +13,7 @@ export const rootPackage = {
   name: 'cozystack.cozystack-platform',
 };
 
-/** The one object on which the operator of Cozystack 1.x installs all the rest. */
+/** The root Package, from which the Cozystack 1.x operator installs everything else. */
 export function cozystackPackage(spec: RackSpec): KubeObject {
   const { dnsDomain, podSubnet, serviceSubnet, controlPlanes } = platformFacts(spec, []);
   const packages = (names: readonly string[] = []) => names.map((one) => `cozystack.${one}`);

@@ -5,13 +5,14 @@ import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { readiness } from '../kube/readiness.ts';
 import { rootPackage } from './cozystack-package.ts';
 
-/** The release of the root Package, which makes all other Packages. */
+/** The HelmRelease of the root Package, which creates all other Packages. */
 const root = { namespace: 'cozy-system', name: 'cozystack-platform' };
 const helm = ['helm.toolkit.fluxcd.io/v2', 'HelmRelease'] as const;
 
 /**
- * The releases of Cozystack as layers, and each Package that has not made its own yet. A ready Package says only that its releases
- * exist. Each list is read after what fills it, so that one which is still short is never taken for the whole.
+ * Reads Cozystack's HelmReleases as layers, plus each Package that has not created its releases yet. A ready Package
+ * only means that its releases exist. Each list is read after the object that populates it, so that a partial list is
+ * never taken as complete.
  */
 export async function readCozystack(client: Pick<KubeClient, 'get' | 'list'>, signal?: AbortSignal) {
   const first = await client.get(...helm, root.name, root.namespace, signal);
@@ -28,12 +29,12 @@ export async function readCozystack(client: Pick<KubeClient, 'get' | 'list'>, si
   const layers = objects.map(layerOf);
   if (first === undefined) {
     layers.push({ id: idOf(root), component: { title: rootPackage.name }, needs: [rootPackage.name] });
-    readings.set(idOf(root), { kind: 'waiting', reason: `HelmRelease ${idOf(root)} is not there` });
+    readings.set(idOf(root), { kind: 'waiting', reason: `HelmRelease ${idOf(root)} not found` });
   }
   return { layers, readings };
 }
 
-/** Releases of what tenants order belong to no Package. */
+/** The releases of tenant services belong to no Package. */
 const packageOf = ({ metadata }: KubeObject) => metadata.labels?.['cozystack.io/package'];
 
 const idOf = (named: unknown) => [digText(named, 'namespace'), digText(named, 'name')].filter(Boolean).join('/');

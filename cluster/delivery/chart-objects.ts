@@ -5,15 +5,15 @@ import { fluxNamespace } from '../flux/flux-objects.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 
 interface Released extends Pick<Component, 'id' | 'namespace' | 'minutes' | 'images'> {
-  /** What Helm calls it; `id` when left out. */
+  /** The Helm release name. Defaults to `id`. */
   readonly releaseName?: string;
-  /** A cluster other than this one: the Secret with its kubeconfig, and the namespace of that, in which the release has to lie. */
+  /** For a remote cluster: its kubeconfig Secret and that Secret's namespace, where the HelmRelease must also be. */
   readonly within?: { readonly kubeconfig: string; readonly namespace: string };
 }
 
 /**
- * The source and the release of a chart, for Flux 2.8 and newer. A release that fails is tried again as it is: nothing is
- * uninstalled in between.
+ * The source and HelmRelease of a chart, for Flux 2.8 and newer. A failed release is retried in place, without an
+ * uninstall.
  */
 export function chartObjects(component: Released, chart: Chart, values: HelmValues, origins: Origins): KubeObject[] {
   const { id, releaseName = id, namespace, minutes = 10, within } = component;
@@ -35,7 +35,8 @@ export function chartObjects(component: Released, chart: Chart, values: HelmValu
         targetNamespace: target,
         storageNamespace: target,
         ...(within === undefined ? {} : { kubeConfig: { secretRef: { name: within.kubeconfig } } }),
-        // Never `chart`: a release may not have both, and whoever takes it over cannot take out the one while he sets the other.
+        // Always `chartRef`, never `chart`: a release cannot have both, and a manager that takes it over cannot remove
+        // one while setting the other.
         chartRef: { kind, name: id, ...(within === undefined ? {} : { namespace: fluxNamespace }) },
         install: retry,
         upgrade: retry,

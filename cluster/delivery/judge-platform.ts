@@ -8,18 +8,18 @@ export interface JudgedLayer {
   readonly needs: readonly string[];
 }
 
-/** How a layer is, in words. */
+/** The status of a layer, for display. */
 export interface LayerState {
   readonly id: string;
   readonly title: string;
-  /** `failed`: somebody has to act. `waiting`: another layer comes first. `busy`: it is its turn. */
+  /** `failed`: needs operator action. `waiting`: blocked by another layer. `busy`: being reconciled. */
   readonly state: 'ready' | 'waiting' | 'busy' | 'failed';
   readonly says: string;
-  /** Since when what holds it up is as it is, by the clock of the cluster. */
+  /** When the blocking object entered its current state, by the cluster's clock. */
   readonly since?: string;
 }
 
-/** A layer that waits for others tells of the first of them, and of what holds that one up. Pure. */
+/** Computes the state of each layer. A waiting layer reports its first unready dependency and what blocks that one. */
 export function judgePlatform(
   layers: readonly JudgedLayer[],
   readings: ReadonlyMap<string, Reading>,
@@ -39,7 +39,12 @@ export function judgePlatform(
     const why = root === undefined || root.kind === 'ready' ? '' : root.reason;
     const since = root?.since === undefined ? {} : { since: root.since };
     if (chain.length > 0)
-      return { ...named, ...since, state: 'waiting', says: `waits for ${chain.join(', which waits for ')}: ${why}` };
+      return {
+        ...named,
+        ...since,
+        state: 'waiting',
+        says: `waiting for ${chain.join(', which is waiting for ')}: ${why}`,
+      };
     return { ...named, ...since, state: is.kind === 'stalled' ? 'failed' : 'busy', says: why };
   });
   return states.toSorted((one, other) => severity.indexOf(one.state) - severity.indexOf(other.state));
@@ -47,7 +52,7 @@ export function judgePlatform(
 
 const severity: readonly LayerState['state'][] = ['failed', 'busy', 'waiting', 'ready'];
 
-/** What a layer says, and for how many whole minutes that has been so: a watch prints each line that changes. */
+/** Formats a layer's message with its age. Whole minutes only, because a watch prints every line that changes. */
 export function renderWait({ says, since }: LayerState, now: Date): string {
   const count = Math.floor(spanBetween(since, now.toISOString()) / minutes(1));
   return count > 0 ? `${says}, ${count} min` : says;

@@ -5,12 +5,12 @@ import type { KubeObject } from '../kube/kube-object.ts';
 import type { Layer } from './layers.ts';
 import { referenceTo } from './read-objects.ts';
 
-/** What Flux has to know of a layer, or of anything else that is applied and ready together. */
+/** What Flux needs to know about a layer, or any other set of objects that is applied and checked as a unit. */
 export interface Applied extends Pick<Layer, 'id' | 'objects' | 'needs' | 'ready' | 'watches' | 'manifest'> {
   readonly component: Pick<Component, 'minutes' | 'isKept'>;
 }
 
-/** The Kustomization by which Flux applies a layer from `path` of the source that the cluster was handed to it with. */
+/** The Kustomization that applies a layer from `path` in the cluster's Flux source. */
 export function layerKustomization(layer: Applied, path: string, sourceKind: string, partOf = 'platform'): KubeObject {
   const { id, component, objects, needs, ready, watches, manifest } = layer;
   return {
@@ -20,7 +20,7 @@ export function layerKustomization(layer: Applied, path: string, sourceKind: str
       name: id,
       namespace: fluxNamespace,
       labels: { 'app.kubernetes.io/part-of': partOf },
-      // Nothing else in the cluster tells which release of it was applied.
+      // Nothing else in the cluster records which version of the manifest was applied.
       ...(manifest === undefined ? {} : { annotations: { 'rackwright.dev/manifest': manifest.version } }),
     },
     spec: {
@@ -32,7 +32,7 @@ export function layerKustomization(layer: Applied, path: string, sourceKind: str
       prune: true,
       ...(component.isKept ? { deletionPolicy: 'Orphan' } : {}),
       ...(needs.length === 0 ? {} : { dependsOn: needs.map((name) => ({ name })) }),
-      // Flux waits either for all that it applied, or for a list.
+      // Flux waits either for everything that it applied or for an explicit list, not both.
       ...(watches.length === 0
         ? { wait: true }
         : { healthChecks: [...objects.map(referenceTo), ...watches.map((one) => ({ ...one }))] }),

@@ -8,27 +8,27 @@ import type { KubeObject } from '../kube/kube-object.ts';
 import { chartObjects } from './chart-objects.ts';
 import { mergeValues } from './merge-values.ts';
 
-/** What is applied together and ready together: a component, or the objects that only it makes possible. */
+/** A set of objects that is applied and checked as a unit: a component, or the custom resources that depend on it. */
 export interface Layer {
   /** The name of its Kustomization. */
   readonly id: string;
   readonly component: Component;
   readonly objects: readonly KubeObject[];
   readonly manifest?: Manifest;
-  /** Of that manifest. */
+  /** Patches for that manifest. */
   readonly patches?: readonly ManifestPatch[];
-  /** Ids of the layers that are ready before. */
+  /** Ids of the layers that must be ready first. */
   readonly needs: readonly string[];
   readonly ready: readonly ReadyRule[];
   readonly watches: readonly ObjectReference[];
 }
 
-/** The platform of a rack file, layer by layer, each after all that it needs. */
+/** Lists the platform layers of a rack file in dependency order. */
 export function platformLayers(spec: RackSpec): readonly Layer[] {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);
   const facts = platformFacts(spec, components);
   const configs = new Map(components.map((one) => [one.id, withPinnedImages(one.config?.(facts) ?? [], facts.pins)]));
-  /** The last layer of a component: with it, the component is ready. */
+  /** The last layer of a component. The component is ready when this layer is. */
   const lastOf = (id: string) => ((configs.get(id) ?? []).length > 0 ? `${id}-config` : id);
   return components.flatMap((component): Layer[] => {
     const { id, chart, manifest, ready = [], watches = [] } = component;
@@ -53,31 +53,34 @@ export function platformLayers(spec: RackSpec): readonly Layer[] {
   });
 }
 
-/** Those that are ready without a single volume: no disk becomes a pool for volumes before somebody asks for it. */
+/**
+ * Keeps the layers that become ready without any volume. Pools are created only on request, so the others may have to
+ * wait.
+ */
 export function layersWithoutVolumes(layers: readonly Layer[]): readonly Layer[] {
   const behind = new Set(['storage']);
   for (const { id, needs } of layers) if (needs.some((need) => behind.has(need))) behind.add(id);
   return layers.filter(({ id }) => !behind.has(id));
 }
 
-/** What the operator says of the values of a component. */
+/** The operator's Helm values for a component. */
 export function ownValues({ platform }: RackSpec, id: string): HelmValues {
   const own = platform?.values[id] ?? {};
   if (typeof own === 'string') throw new Error(`the values ${own} were not loaded`);
   return own;
 }
 
-/** Helm would make a namespace without the label, and Talos would then refuse its pods. */
+/** Creates the namespace explicitly. Helm would omit the Pod Security label, and Talos would then reject the pods. */
 function namespaceOf({ namespace, chart, manifest }: Component): KubeObject[] {
   if (namespace === undefined || namespace.name === 'kube-system') return [];
-  // A manifest brings its own.
+  // A manifest includes its own namespace.
   if (manifest !== undefined && chart === undefined) return [];
   return [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace.name, ...namespaceMarks(namespace) } }];
 }
 
-/** What a namespace of the platform has to say, whoever brings it. */
+/** The labels and annotations of a platform namespace, whether it comes from here or from a manifest. */
 export const namespaceMarks = ({ privileged }: NonNullable<Component['namespace']>) => ({
   ...(privileged ? { labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } } : {}),
-  // With a namespace everything in it goes, also what others put there.
+  // Pruning a namespace would delete everything in it, including objects that others created.
   annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' },
 });

@@ -1,6 +1,6 @@
 import type { HelmValues } from '../catalog/component.ts';
 
-/** Values over values, as Helm does it: maps are joined, everything else is replaced, and `null` takes a value away. */
+/** Merges values as Helm does: maps are merged, everything else is replaced, and `null` removes a value. */
 export function mergeValues(base: HelmValues, over: HelmValues): HelmValues {
   const merged: Record<string, unknown> = { ...base };
   for (const [key, value] of Object.entries(over)) {

@@ -10,7 +10,7 @@ import {
 
 const ready: Readiness = { kind: 'ready' };
 
-/** Whether an object does what it is there for: by the rule of its kind, or else as Flux itself judges it. */
+/** Evaluates the readiness of an object by the rule for its kind, or else as Flux would. */
 export function objectReadiness(object: KubeObject, rules: readonly ReadyRule[] = []): Readiness {
   const waiting = (why: string): Readiness => ({ kind: 'waiting', reason: `${nameOf(object)}${why}` });
   const rule = rules.find(({ apiVersion, kind }) => apiVersion === object.apiVersion && kind === object.kind);
@@ -24,7 +24,7 @@ export function objectReadiness(object: KubeObject, rules: readonly ReadyRule[] 
     case 'DaemonSet':
       return daemonSetReadiness(object);
     case 'PersistentVolumeClaim':
-      return dig(object, 'status', 'phase') === 'Bound' ? ready : waiting(': no volume was made for it yet');
+      return dig(object, 'status', 'phase') === 'Bound' ? ready : waiting(': not Bound yet');
     default:
       return ready;
   }
@@ -40,5 +40,5 @@ const conditionOf = (object: KubeObject, type: string) =>
 
 function saysInstead(object: KubeObject, rule: ReadyRule): string {
   if ('field' in rule) return `${rule.field} is ${digText(object, ...rule.field.split('.')) ?? 'not set'}`;
-  return digText(conditionOf(object, rule.condition), 'message') ?? `it is not ${rule.condition} yet`;
+  return digText(conditionOf(object, rule.condition), 'message') ?? `not ${rule.condition} yet`;
 }

@@ -2,24 +2,24 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Applied, layerKustomization } from './layer-kustomization.ts';
 import { inSource, listOfResources, type TreeFile, treeFile } from './tree-file.ts';
 
-/** Something that was ordered, as a folder for the repository that Flux follows. Nothing else there has to change. */
+/** A tenant or service as a self-contained folder for the Flux repository. No other file there needs to change. */
 export interface Order {
   readonly folder: string;
   readonly files: readonly TreeFile[];
-  /** The folder of the tenant that it belongs to, which has to be there. */
+  /** The folder of its tenant, which must exist. */
   readonly within?: string;
-  /** What a person has to know of it. */
+  /** Notes for the operator. */
   readonly remarks: readonly string[];
 }
 
 interface Ordered extends Omit<Applied, 'component'> {
-  /** How long it may take to get ready; 10 when left out. */
+  /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
 }
 
 /**
- * The files of an order, and of what has to be ready `first`. Its objects lie a folder deeper than what Flux finds by itself: their kinds may not be defined yet, and
- * then everything beside them would wait, too.
+ * Renders the files of a tenant or service, and of its prerequisite `first`. The objects are one folder deeper than
+ * Flux discovers by itself: their CRDs may not exist yet, which would block everything next to them.
  */
 export function orderFiles(
   ordered: Ordered,
@@ -34,7 +34,7 @@ export function orderFiles(
     { part: ordered, at: `${folder}/objects`, said: remarks },
   ];
   const kustomizations = parts.map(({ part: { minutes, ...part }, at }) => {
-    // Data is not lost with a folder: Flux leaves running what is no longer ordered.
+    // Deleting the folder must not delete data, so Flux leaves the objects running.
     const component = { isKept: true, ...(minutes === undefined ? {} : { minutes }) } as const;
     return layerKustomization({ ...part, component }, pathOf(at), kind, 'tenants');
   });

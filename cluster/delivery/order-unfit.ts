@@ -1,6 +1,6 @@
 import { defineFault } from '../../core/fault.ts';
 
-/** What is wrong, and where it was said: `--set size`, `name`, or a key of the rack file. */
+/** A problem and where it comes from: `--set size`, `name`, or a rack file key. */
 export interface OrderProblem {
   readonly at: string;
   readonly message: string;
@@ -10,11 +10,11 @@ export const orderUnfit = defineFault<{ what: string; problems: readonly OrderPr
   kind: 'operator',
   exitCode: 4,
   title: ({ what, problems }) =>
-    `${what} cannot be ordered like that:\n${problems.map(({ at, message }) => `  ${at}: ${message}`).join('\n')}`,
+    `Cannot create ${what}:\n${problems.map(({ at, message }) => `  ${at}: ${message}`).join('\n')}`,
   state: () => 'Nothing was written.',
-  remedy: () => 'Mend the places named above; `rackwright service list` tells all values.',
+  remedy: () => 'Fix the errors above. `rackwright service list` shows all values.',
 });
 
-/** A rule that a typed text breaks, as a problem; empty when it keeps it. */
+/** Returns a problem unless the input is valid. */
 export const unless = (fits: boolean, at: string, message: () => string): readonly OrderProblem[] =>
   fits ? [] : [{ at, message: message() }];

@@ -7,23 +7,21 @@ import { chartReference, type Origins } from '../charts/chart-sources.ts';
 import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { offeredCharts } from '../services/service-kinds.ts';
 
-/** Something that has to be in a mirror for a platform to be installed from it. */
+/** An artifact that a mirror must hold for the platform to be installed from it. */
 export interface Artifact {
   readonly kind: 'image' | 'chart' | 'manifest' | 'provider';
-  /** Where it has its home. */
+  /** Its upstream reference. */
   readonly reference: string;
-  /** Where the cluster fetches it, and what its pin is called. Machines find the mirrors of images by themselves. */
+  /** The reference that the cluster fetches, and the key of its pin. Machines resolve image mirrors themselves. */
   readonly from: string;
-  /** What its project has released, where the catalog knows it: `sha256:…`, or `sha1:…` of a commit in git. */
+  /** The released digest, if the catalog has it: `sha256:…`, or `sha1:…` for a git commit. */
   readonly digest?: string;
-  /** The cluster asks for that, wherever a tag has gone: it needs no pin. */
+  /** The cluster fetches it by digest, so it needs no pin. */
   readonly isFetchedByDigest?: true;
   readonly component: string;
 }
 
-/**
- * Everything that the platform of a rack file and its services are made of, each once, with the images in the manifest of `flux`.
- */
+/** Lists every artifact of the platform and its services once, including the images in the `flux` manifest. */
 export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): readonly Artifact[] {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);
   const facts = platformFacts(spec, components);
@@ -71,7 +69,7 @@ function digestOf(
   return digest === undefined ? {} : { digest: `sha256:${digest}` };
 }
 
-/** The file that a mirror has a manifest in: one a component. */
+/** The file name of a component's manifest in a mirror. */
 export const manifestName = ({ id, manifest }: Pick<Component, 'id' | 'manifest'>): string =>
   `${id}-${manifest?.version ?? ''}.yaml`;
 

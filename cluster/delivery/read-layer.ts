@@ -7,8 +7,8 @@ import type { Layer } from './layers.ts';
 import { type Reading, readingOf, readObjects, referenceTo } from './read-objects.ts';
 
 /**
- * Whether a layer is ready in a cluster. `isFollowed`: Flux applies it from its source, by a Kustomization. What is wrong with
- * an object says more than that does, and comes first, unless Flux could not even apply it.
+ * Reads whether a layer is ready. `isFollowed` means that Flux reconciles it from its source through a Kustomization.
+ * An object's problem is more specific than the Kustomization's and is reported first, unless Flux could not apply it.
  */
 export async function readLayer(
   { id, objects, watches, ready }: Layer,
@@ -19,17 +19,23 @@ export async function readLayer(
   const version = 'kustomize.toolkit.fluxcd.io/v1';
   const kustomization = isFollowed ? await client.get(version, 'Kustomization', id, fluxNamespace, signal) : undefined;
   if (isFollowed && kustomization === undefined) {
-    const missing = `Kustomization ${fluxNamespace}/${id} is not there`;
-    return { kind: 'waiting', reason: `${missing}: commit what \`rackwright platform render\` writes, or \`push\` it` };
+    const missing = `Kustomization ${fluxNamespace}/${id} not found`;
+    return {
+      kind: 'waiting',
+      reason: `${missing}: commit the output of \`rackwright platform render\`, or \`push\` it`,
+    };
   }
   const is = await readObjects([...objects.map(referenceTo), ...watches], client, signal, ready);
   const [stale] = isFollowed || is.kind !== 'ready' ? [] : await findStaleClasses(objects, client, signal);
   if (stale !== undefined)
-    return { kind: 'waiting', reason: `${nameOf(stale.wanted)} was made for other machines: run \`rackwright up\`` };
+    return {
+      kind: 'waiting',
+      reason: `${nameOf(stale.wanted)} was created for a different set of machines: run \`rackwright up\``,
+    };
   if (kustomization === undefined || (is.kind !== 'ready' && !cannotApply(kustomization))) return is;
   const says = readiness(kustomization);
   if (says.kind !== 'ready') return readingOf(kustomization, says);
-  // Ready may still be said of the revision before.
+  // Ready may still refer to the previous revision.
   const kind = digText(kustomization, 'spec', 'sourceRef', 'kind') ?? 'GitRepository';
   const source = await client.get('source.toolkit.fluxcd.io/v1', kind, fluxNamespace, fluxNamespace, signal);
   const fetched = source === undefined ? undefined : revisionOf(source);

@@ -7,7 +7,7 @@ import { objectReadiness } from './object-readiness.ts';
 
 export type Reading = Readiness & { readonly since?: string };
 
-/** With the time at which the object was made, or at which it last changed its mind about being ready. */
+/** Adds the time of the last readiness transition, or else the creation time. */
 export function readingOf(object: KubeObject, is: Readiness): Reading {
   const said = digList(object, 'status', 'conditions').find((one) =>
     /^(Ready|Available)$/.test(digText(one, 'type') ?? ''),
@@ -16,7 +16,9 @@ export function readingOf(object: KubeObject, is: Readiness): Reading {
   return is.kind === 'ready' || since === undefined ? is : { ...is, since };
 }
 
-/** Whether all of these objects are there and ready, or what is wrong with one that is not: first with one that is stalled. */
+/**
+ * Reads whether all of these objects exist and are ready. Otherwise reports one that is not, preferring a stalled one.
+ */
 export async function readObjects(
   wished: readonly ObjectReference[],
   client: Pick<KubeClient, 'get'>,
@@ -28,7 +30,7 @@ export async function readObjects(
       const object = await client.get(apiVersion, kind, name, namespace, signal);
       if (object !== undefined) return readingOf(object, objectReadiness(object, rules));
       const metadata = { name, ...(namespace === undefined ? {} : { namespace }) };
-      return { kind: 'waiting', reason: `${nameOf({ kind, metadata })} is not there` };
+      return { kind: 'waiting', reason: `${nameOf({ kind, metadata })} not found` };
     }),
   );
   return (

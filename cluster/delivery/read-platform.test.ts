@@ -13,27 +13,27 @@ const judged = (readings: Readonly<Record<string, Readiness>>) =>
 const waiting = (reason: string): Readiness => ({ kind: 'waiting', reason });
 
 describe('judgePlatform', () => {
-  it('says for whom a layer waits, and what holds that one up', () => {
+  it('reports the dependency that a layer waits for and what blocks it', () => {
     const said = judged({
-      linstor: waiting('HelmRelease flux-system/linstor is not there'),
+      linstor: waiting('HelmRelease flux-system/linstor not found'),
       'snapshot-controller': waiting('DependencyNotReady'),
       'cert-manager-config': waiting('its webhook refuses'),
     });
     expect(said.slice(0, 3).map(({ id, state, says }) => [id, state, says])).toEqual([
       ['cert-manager-config', 'busy', 'its webhook refuses'],
-      ['snapshot-controller', 'waiting', 'waits for cert-manager-config: its webhook refuses'],
-      ['linstor', 'waiting', 'waits for cert-manager-config: its webhook refuses'],
+      ['snapshot-controller', 'waiting', 'waiting for cert-manager-config: its webhook refuses'],
+      ['linstor', 'waiting', 'waiting for cert-manager-config: its webhook refuses'],
     ]);
     expect(new Set(said.slice(3).map(({ state }) => state))).toEqual(new Set(['ready']));
   });
 
-  it('names the whole way to what is wrong, and that first', () => {
+  it('lists the root cause first and names the dependency chain', () => {
     const stalled: Readiness = { kind: 'stalled', reason: 'no such chart' };
     const said = judged({ cilium: stalled, network: waiting('no pods'), metallb: waiting('-') });
     expect(said.map(({ id, says }) => [id, says]).slice(0, 3)).toEqual([
       ['cilium', 'no such chart'],
-      ['network', 'waits for cilium: no such chart'],
-      ['metallb', 'waits for network, which waits for cilium: no such chart'],
+      ['network', 'waiting for cilium: no such chart'],
+      ['metallb', 'waiting for network, which is waiting for cilium: no such chart'],
     ]);
     expect(said[0]?.state).toBe('failed');
   });
@@ -54,7 +54,7 @@ describe('readPlatform', () => {
     get: async (apiVersion, kind, name) => (isThere(kind, name) ? well(apiVersion, kind, name) : undefined),
   });
 
-  it('is ready when every object and every Kustomization says so', async () => {
+  it('is ready when every object and Kustomization is ready', async () => {
     const states = await readPlatform(
       rackWith({}),
       cluster(() => true),
@@ -62,13 +62,13 @@ describe('readPlatform', () => {
     expect(new Set(states.map(({ state }) => state))).toEqual(new Set(['ready']));
   });
 
-  it('is not ready while Flux does not run, whatever its objects said last', async () => {
+  it('is not ready while Flux is down, despite stale Ready conditions', async () => {
     const stopped = { ...well('apps/v1', 'Deployment', 'flux'), status: { replicas: 1, updatedReplicas: 1 } };
     const [worst] = await readPlatform(rackWith({}), { ...cluster(() => true), list: async () => [stopped] });
     expect(worst).toMatchObject({ id: 'flux', state: 'busy' });
   });
 
-  it('says that a layer was never committed', async () => {
+  it('reports a layer that was never committed', async () => {
     const [worst] = await readPlatform(
       rackWith({}),
       cluster((kind, name) => kind !== 'Kustomization' || name !== 'metallb'),
@@ -79,7 +79,7 @@ describe('readPlatform', () => {
     });
   });
 
-  /** A cluster that is well but for these objects, by kind and name. */
+  /** A healthy cluster, except for these objects, keyed by kind and name. */
   const but = (odd: Record<string, object | undefined>) => ({
     list: async () => [],
     async get(apiVersion: string, kind: string, name: string) {
@@ -88,7 +88,7 @@ describe('readPlatform', () => {
     },
   });
 
-  it('says why Flux could not apply what is missing, and for how long', async () => {
+  it('reports why and for how long Flux could not apply a missing object', async () => {
     const refused = {
       type: 'Ready',
       status: 'False',
@@ -103,11 +103,11 @@ describe('readPlatform', () => {
     };
     const [, linstor] = await readPlatform(rackWith({}), but(odd));
     expect(renderWait(linstor!, new Date('2026-01-01T10:02:30Z'))).toMatch(
-      /^waits for cert-manager-config: .*its webhook refuses, 2 min$/,
+      /^waiting for cert-manager-config: .*its webhook refuses, 2 min$/,
     );
   });
 
-  it('does not take a layer for ready that is so of an older revision', async () => {
+  it('does not count a layer as ready at an older revision', async () => {
     const [worst] = await readPlatform(
       rackWith({}),
       but({ 'GitRepository flux-system': { artifact: { revision: 'new' } } }),
@@ -115,7 +115,7 @@ describe('readPlatform', () => {
     expect(worst).toMatchObject({ state: 'busy', says: 'Kustomization cilium: new is not applied yet' });
   });
 
-  it('asks for no Kustomization where Flux follows no source', async () => {
+  it('reads no Kustomization when Flux has no source', async () => {
     const rack = rackWith({});
     const { source: _source, ...flux } = rack.flux;
     const states = await readPlatform(

@@ -7,7 +7,7 @@ import { judgePlatform, type LayerState } from './judge-platform.ts';
 import { layersWithoutVolumes, platformLayers } from './layers.ts';
 import { readLayer } from './read-layer.ts';
 
-/** Every layer of the platform of a rack file as it is in its cluster, the worst first. */
+/** Reads the state of every platform layer from the cluster, most severe first. */
 export async function readPlatform(
   spec: RackSpec,
   client: Pick<KubeClient, 'get' | 'list'>,
@@ -18,7 +18,7 @@ export async function readPlatform(
     return judgePlatform(layers, readings);
   }
   const isFollowed = spec.flux.source !== undefined;
-  // Without a source there is nothing but what `up` has applied.
+  // Without a Flux source, only the layers that `up` applied exist.
   const layers = isFollowed ? platformLayers(spec) : layersWithoutVolumes(platformLayers(spec));
   const read = layers.map(async (one) => [one.id, await readLayer(one, client, { isFollowed }, signal)] as const);
   const states = judgePlatform(layers, new Map(await Promise.all(read)));

@@ -2,7 +2,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { platformLayers } from './layers.ts';
 import type { OrderProblem } from './order-unfit.ts';
 
-/** The layers with which these components are ready, and which of them the platform of a rack file does not have. */
+/** Finds the layers that mark these components as ready, and reports components that the platform lacks. */
 export function readyBefore(components: readonly string[], spec: RackSpec) {
   const layers = platformLayers(spec);
   const found = components.map((id) => ({ id, layer: layers.findLast(({ component }) => component.id === id)?.id }));
@@ -10,6 +10,11 @@ export function readyBefore(components: readonly string[], spec: RackSpec) {
     needs: found.flatMap(({ layer }) => layer ?? []),
     problems: found
       .filter(({ layer }) => layer === undefined)
-      .map(({ id }): OrderProblem => ({ at: 'platform', message: `has no ${id}; allowed: ${id} under platform.with` })),
+      .map(
+        ({ id }): OrderProblem => ({
+          at: 'platform',
+          message: `does not include ${id}; allowed: ${id} under platform.with`,
+        }),
+      ),
   };
 }

@@ -17,18 +17,18 @@ const released = (tree: ReturnType<typeof treeOf>, id: string) =>
   tree.get(`platform/${id}/objects.yaml`)?.find(({ kind }) => kind === 'HelmRelease');
 
 describe('renderTree', () => {
-  it('is nothing without a platform', () => {
+  it('is empty without a platform', () => {
     expect(renderTree(rackWith({ profile: 'none' }))).toEqual([]);
   });
 
-  it('says the same to a reader of YAML 1.1, as Flux is', () => {
+  it('parses the same as YAML 1.1, which Flux uses', () => {
     for (const { path, text } of withoutCharts(rackWith({ profile: 'full', values: { cilium: { mode: 'off' } } }))) {
       const read = parseAllDocuments(text, { version: '1.1' }).map((one) => one.toJS() as unknown);
       expect(read, path).toEqual(objectsIn(text));
     }
   });
 
-  it('has a Kustomization for each folder, which Flux accepts, after those that it waits for', () => {
+  it('has a valid Kustomization for each folder, in dependency order', () => {
     const tree = treeOf({});
     const layers = tree.get('platform/layers.yaml') ?? [];
     const names = layers.map(({ metadata }) => metadata.name);
@@ -41,27 +41,27 @@ describe('renderTree', () => {
     expect(names).toHaveLength([...tree.keys()].filter((path) => path.endsWith('/kustomization.yaml')).length - 1);
   });
 
-  it('waits for what is configured, not only for what is installed', () => {
+  it('waits for the config layer of a dependency, not only its install', () => {
     const layers = treeOf({}).get('platform/layers.yaml') ?? [];
     const linstor = layers.find(({ metadata }) => metadata.name === 'linstor');
     expect(dig(linstor, 'spec', 'dependsOn')).toContainEqual({ name: 'cert-manager-config' });
   });
 
-  it('lies in the folder that Flux follows', () => {
+  it('uses the path of the Flux source', () => {
     const rack = rackWith({});
     const flux = { ...rack.flux, source: { ...rack.flux.source!, path: './clusters/lab/' } };
     const layers = renderTree({ ...rack, flux }).find(({ path }) => path === 'platform/layers.yaml')?.text;
     expect(layers).toContain('path: ./clusters/lab/platform/cilium\n');
   });
 
-  it('puts the values of the operator over ours', () => {
+  it('merges operator values over the defaults', () => {
     const values = { cilium: { hubble: { enabled: true }, ipam: { mode: 'cluster-pool' } } };
     expect(released(treeOf({ values }), 'cilium')).toMatchObject({
       spec: { values: { kubeProxyReplacement: true, hubble: { enabled: true }, ipam: { mode: 'cluster-pool' } } },
     });
   });
 
-  it('makes no more copies than there are nodes', () => {
+  it('requests no more replicas than there are nodes', () => {
     const copies = (nodes: number) => {
       const classes = treeOf({}, nodes).get('platform/linstor-config/objects.yaml') ?? [];
       const parameters = dig(
@@ -78,7 +78,7 @@ describe('renderTree', () => {
     ]);
   });
 
-  it('has a pinned image by its digest in objects of ours and in the charts of services', () => {
+  it('pins images by digest in platform objects and service charts', () => {
     const [image, digest] = [ferretdbImages.database, `sha256:${'a'.repeat(64)}`];
     const tree = renderTree(rackWith({ profile: 'full', pins: { file: 'pins.yaml', digests: { [image]: digest } } }));
     const pinned = tree.filter(({ text }) => text.includes(`${image}@${digest}`));
@@ -101,7 +101,7 @@ describe('renderTree', () => {
     const [online, mirrored] = [treeOf(all), treeOf({ ...all, source })];
     const isSource = ({ kind }: KubeObject) => /Repository$|^HelmChart$/.test(kind);
 
-    it('differs in nothing but where charts, manifests and providers come from', () => {
+    it('changes only the sources of charts, manifests and providers', () => {
       const origins = ['chartRef', 'fetchConfig', 'configSecret'];
       const settled = (object: KubeObject) => ({
         ...object,
@@ -110,12 +110,12 @@ describe('renderTree', () => {
       });
       const rest = (tree: typeof online) =>
         [...tree].map(([path, objects]) => [path, objects.filter((one) => !isSource(one)).map(settled)]);
-      // A list of health checks names the sources by their kinds.
+      // Health checks refer to the sources by kind.
       const inRegistry = JSON.stringify(rest(online)).replaceAll(/HelmRepository.*?HelmChart/g, 'OCIRepository');
       expect(rest(mirrored)).toEqual(JSON.parse(inRegistry));
     });
 
-    it('gives services the same values, schemas and objects, but for where their charts come from', () => {
+    it('gives services the same values, schemas and objects, apart from chart sources', () => {
       const chartsOf = (platform: object) => serviceCharts(rackWith(platform)).flatMap(({ files }) => files);
       const rest = (platform: object) =>
         chartsOf(platform)
@@ -130,7 +130,7 @@ describe('renderTree', () => {
       expect(urls).toEqual([`${source.charts}/nats`, `${source.charts}/cilium`]);
     });
 
-    it('has each chart in the same version, with the credentials and the authority of the mirror', () => {
+    it('keeps each chart version and adds the credentials and CA of the mirror', () => {
       for (const { id, chart } of catalog.filter((one) => one.chart !== undefined)) {
         const one = mirrored.get(`platform/${id}/objects.yaml`)?.find(isSource);
         expect(problemsOf(one!)).toEqual([]);
@@ -141,7 +141,7 @@ describe('renderTree', () => {
       }
     });
 
-    it('names no host outside of the cluster but the mirror', () => {
+    it('refers to no external host except the mirror', () => {
       const hosts = JSON.stringify([...mirrored]).match(/(?<=(https?|oci):\/\/)[\w.-]+/g) ?? [];
       expect(new Set(hosts.filter((host) => !host.endsWith('.svc.cluster.local')))).toEqual(new Set(['mirror.lab']));
       const [core] = mirrored.get('platform/cluster-api-config/objects.yaml') ?? [];

@@ -12,8 +12,8 @@ import { inSource, listOfResources, type TreeFile, treeFile } from './tree-file.
 const remarks = ['Made by `rackwright platform render`, which writes it anew: change the rack file instead.'];
 
 /**
- * The platform as files for the repository that Flux follows: a Kustomization for each layer, a folder with its objects, and the charts of services.
- * Equal rack files give equal files; without a platform there are none.
+ * Renders the platform as files for the Flux repository: a Kustomization and a folder of objects per layer, plus the
+ * service charts. The output is deterministic, and empty without a platform.
  */
 export function renderTree(spec: RackSpec): readonly TreeFile[] {
   const layers = platformLayers(spec);
@@ -35,7 +35,7 @@ export function renderTree(spec: RackSpec): readonly TreeFile[] {
   ];
 }
 
-/** What applies a layer from its folder of that tree. */
+/** The Kustomization that applies a layer from its folder in the tree. */
 export function kustomizationOf(layer: Layer, spec: RackSpec): KubeObject {
   const { kind, pathOf } = inSource(spec);
   return layerKustomization(layer, pathOf(`platform/${layer.id}`), kind);
@@ -63,7 +63,7 @@ function layerFiles({ id, component, objects, manifest, patches = [] }: Layer, s
   ];
 }
 
-/** The namespace that a manifest brings says the same as one of ours. */
+/** Gives a manifest's namespace the same labels and annotations as any other platform namespace. */
 const patchOf = (namespace: NonNullable<Component['namespace']>) => ({
   target: { kind: 'Namespace' },
   patch: stringify({

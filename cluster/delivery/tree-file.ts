@@ -2,16 +2,16 @@ import { stringify } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { fluxPath } from '../flux/flux-objects.ts';
 
-/** A file of the repository, with its path in the folder that `flux.source.path` names. */
+/** A file in the repository. Its path is relative to `flux.source.path`. */
 export interface TreeFile {
   readonly path: string;
   readonly text: string;
 }
 
-/** Kustomize and Kubernetes read YAML 1.1, in which `2024-04-01` is a moment and `no` is false unless they are quoted. */
+/** Kustomize and Kubernetes parse YAML 1.1, where an unquoted `2024-04-01` is a timestamp and `no` is false. */
 const form = { compat: 'yaml-1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
 
-/** Objects as a file, below what a reader has to know of it, line by line. */
+/** Renders objects as a YAML file, with the remarks as comment lines at the top. */
 export const treeFile = (path: string, remarks: readonly string[], objects: readonly object[]): TreeFile => ({
   path,
   text: `${remarks.map((line) => `# ${line}\n`).join('')}${objects
@@ -19,14 +19,14 @@ export const treeFile = (path: string, remarks: readonly string[], objects: read
     .join('---\n')}`,
 });
 
-/** What tells kustomize, and with it Flux, which files and folders beside it count. */
+/** A kustomization.yaml that lists the files and folders for kustomize and Flux to include. */
 export const listOfResources = (resources: readonly string[]) => ({
   apiVersion: 'kustomize.config.k8s.io/v1beta1',
   kind: 'Kustomization',
   resources,
 });
 
-/** What the cluster was handed to Flux with, and a folder of the tree as a Kustomization names it. */
+/** Returns the kind of the Flux source, and a function that maps a folder of the tree to a Kustomization path. */
 export function inSource({ flux }: RackSpec): { readonly kind: string; readonly pathOf: (folder: string) => string } {
   const { kind = 'GitRepository', path = './' } = flux.source ?? {};
   const root = fluxPath(path).replace(/\/$/, '');

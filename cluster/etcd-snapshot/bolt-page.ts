@@ -1,6 +1,6 @@
 import { pageHeaderBytes } from './bolt-file.ts';
 
-/** One page of a tree (go.etcd.io/bbolt, internal/common/page.go). */
+/** One page of a B+ tree (go.etcd.io/bbolt, internal/common/page.go). */
 export type BoltPage =
   | { readonly kind: 'branch'; readonly children: readonly number[] }
   | { readonly kind: 'leaf'; readonly entries: readonly BoltEntry[] };
@@ -8,7 +8,7 @@ export type BoltPage =
 export interface BoltEntry {
   readonly key: Buffer;
   readonly value: Buffer;
-  /** The value says where the tree of a bucket begins, or is the whole bucket. */
+  /** The value points to the root of a bucket, or holds the whole bucket inline. */
   readonly isBucket: boolean;
 }
 
@@ -16,7 +16,7 @@ const elementBytes = 16;
 const branchFlag = 0x01;
 const leafFlag = 0x02;
 
-/** `undefined` when these bytes are no such page, or name what lies outside of them. */
+/** Returns `undefined` if the bytes are not a branch or leaf page, or an offset is out of bounds. */
 export function decodeBoltPage(bytes: Buffer): BoltPage | undefined {
   if (bytes.length < pageHeaderBytes) return undefined;
   const flags = bytes.readUInt16LE(8);

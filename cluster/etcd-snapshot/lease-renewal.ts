@@ -2,12 +2,12 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { BinaryReader } from '@bufbuild/protobuf/wire';
 import { TimestampSchema, timestampDate } from '@bufbuild/protobuf/wkt';
 
-/** What Kubernetes puts before an object in protobuf (apimachinery, pkg/runtime/serializer/protobuf). */
+/** The prefix of protobuf-encoded Kubernetes objects (apimachinery, pkg/runtime/serializer/protobuf). */
 const magic = 'k8s\0';
 
 /**
- * When a Lease of Kubernetes was renewed, as ISO 8601, from its `KeyValue` in etcd; `undefined` when that cannot be read. Kubelets and
- * controllers renew theirs every few seconds.
+ * Reads the renew time of a Lease, as ISO 8601, from its etcd `KeyValue`; `undefined` if it cannot be decoded. Kubelets
+ * and controllers renew their Leases every few seconds.
  */
 export function readLeaseRenewal(keyValue: Uint8Array): string | undefined {
   try {
@@ -24,7 +24,7 @@ export function readLeaseRenewal(keyValue: Uint8Array): string | undefined {
   }
 }
 
-/** A reader that stands before the value of a field; throws at the end of a message without it. */
+/** Returns a reader positioned at the value of a field. Throws if the message has no such field. */
 function fieldOf(message: Uint8Array, wanted: number): BinaryReader {
   const reader = new BinaryReader(message);
   for (;;) {

@@ -8,7 +8,10 @@ import { Fault } from '../../core/fault.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { readEtcdSnapshot } from './read-etcd-snapshot.ts';
 
-/** Of etcd 3.4.23 with one member: 5 keys put, one of them again, one deleted. `etcdctl snapshot status`: revision 8, 11 keys. */
+/**
+ * A snapshot of single-member etcd 3.4.23: 5 keys put, one overwritten, one deleted. `etcdctl snapshot status` gives
+ * revision 8 and 11 keys.
+ */
 const real = gunzipSync(readFileSync(join(import.meta.dirname, 'testdata/one-member.db.gz')));
 const databaseBytes = real.length - 32;
 
@@ -16,11 +19,11 @@ async function read(bytes: Uint8Array) {
   const files = new MemoryFiles();
   await files.writeAtomically('/snapshot', bytes, 0o600);
   const file = await files.open('/snapshot');
-  if (file === undefined) throw new Error('it was just written');
+  if (file === undefined) throw new Error('the file was just written but is missing');
   return readEtcdSnapshot(file, 'the snapshot');
 }
 
-/** As somebody would forge it, or a member that was damaged before it took the snapshot: the hash is right. */
+/** Appends a valid hash, as for a forged snapshot or one from an already corrupt member. */
 function withHash(change: (database: Buffer) => void): Buffer {
   const database = Buffer.from(real.subarray(0, databaseBytes));
   change(database);
@@ -28,7 +31,7 @@ function withHash(change: (database: Buffer) => void): Buffer {
 }
 
 describe('readEtcdSnapshot', () => {
-  it('reads revision, keys and members of a real one as etcdutl does', async () => {
+  it('reads the same revision, keys and members as etcdutl from a real snapshot', async () => {
     expect(await read(real)).toEqual({
       revision: 8,
       keys: 7,
@@ -39,28 +42,24 @@ describe('readEtcdSnapshot', () => {
   });
 
   it.each<[string, Uint8Array, RegExp]>([
-    ['an empty file', new Uint8Array(), /at byte 0 it ends/],
-    ['a file of something else', Buffer.alloc(20_512, 'tar'), /at byte 16 there is not what every database/],
-    ['one that was cut off', real.subarray(0, 12_000), /at byte 12000 it ends/],
-    ['a copy of the database, without its hash', real.subarray(0, databaseBytes), /at byte 20480 it ends/],
+    ['an empty file', new Uint8Array(), /at byte 0, the file ends/],
+    ['a file of another format', Buffer.alloc(20_512, 'tar'), /at byte 16, the bbolt magic number is missing/],
+    ['a truncated snapshot', real.subarray(0, 12_000), /at byte 12000, the file ends/],
+    ['a copy of the database, without its hash', real.subarray(0, databaseBytes), /at byte 20480, the file ends/],
     [
-      'a database of bbolt that is not of etcd',
+      'a bbolt database that is not from etcd',
       withHash((one) => rename(one, 'members', 'memberz')),
-      /no bucket members/,
+      /bucket members is missing/,
     ],
-    [
-      'a page in the place of another',
-      withHash((one) => one.copy(one, 3 * 4096, 2 * 4096, 3 * 4096)),
-      /at byte \d+ there/,
-    ],
-  ])('refuses %s, with the place', async (_what, bytes, words) => {
+    ['a misplaced page', withHash((one) => one.copy(one, 3 * 4096, 2 * 4096, 3 * 4096)), /at byte \d+, page \d+/],
+  ])('refuses %s and reports the offset', async (_what, bytes, words) => {
     await expect(read(bytes)).rejects.toMatchObject({
       code: 'cluster/etcd-snapshot-damaged',
       message: expect.stringMatching(words) as string,
     });
   });
 
-  it('refuses it when any bit is another', async () => {
+  it('refuses a snapshot with any flipped bit', async () => {
     const bits = fc.record({ at: fc.nat(real.length - 1), bit: fc.nat(7) });
     await fc.assert(
       fc.asyncProperty(bits, async ({ at, bit }) => {
@@ -71,7 +70,7 @@ describe('readEtcdSnapshot', () => {
     );
   });
 
-  it('ends with an answer or a fault, whatever a page holds whose hash is right', async () => {
+  it('returns a result or a fault for any page contents with a valid hash', async () => {
     const spoiled = fc.record({
       at: fc.nat(databaseBytes - 16),
       bytes: fc.uint8Array({ minLength: 1, maxLength: 16 }),

@@ -7,15 +7,18 @@ import type { BoltEntry } from './bolt-page.ts';
 import { readLeaseRenewal } from './lease-renewal.ts';
 import { walkBuckets } from './walk-buckets.ts';
 
-/** What a snapshot of etcd holds. */
+/** A summary of an etcd snapshot. */
 export interface EtcdSnapshot {
-  /** The cluster's revision at that moment; 0 when nothing was ever written. */
+  /** The cluster revision of the snapshot; 0 if nothing was ever written. */
   readonly revision: number;
-  /** Versions of keys: etcd keeps each until it is compacted. */
+  /** The number of key versions. etcd keeps each one until compaction. */
   readonly keys: number;
-  /** Keys that are there at that revision: TOTAL KEYS of `etcdutl snapshot status` from v3.6 on. */
+  /** The number of live keys at that revision: TOTAL KEYS in `etcdutl snapshot status` from v3.6 on. */
   readonly totalKeys: number;
-  /** The last renewal of a Lease in it, ISO 8601: so far its member had heard of the cluster, whenever it was taken. */
+  /**
+   * The latest Lease renewal, as ISO 8601. It shows how current the member's data was, regardless of when the snapshot
+   * was taken.
+   */
   readonly knowsUntil?: string;
   readonly members: readonly SnapshotMember[];
   readonly sizeBytes: number;
@@ -24,7 +27,7 @@ export interface EtcdSnapshot {
 export interface SnapshotMember {
   /** In hexadecimal, as etcdctl shows it. */
   readonly id: string;
-  /** Empty until it has started once. */
+  /** Empty until the member has started once. */
   readonly name: string;
   readonly isLearner: boolean;
 }
@@ -33,21 +36,22 @@ const hashBytes = 32;
 const memberSchema = z.object({ name: z.string().default(''), isLearner: z.boolean().default(false) });
 
 /**
- * Reads a snapshot whole: a database of bbolt, followed by its SHA-256 (etcd, server/etcdserver/api/v3rpc/maintenance.go). Fault
- * `cluster/etcd-snapshot-damaged`, with the place, when it is cut off, changed or something else; `name` is what it is called there.
+ * Reads and verifies a whole snapshot: a bbolt database followed by its SHA-256 (etcd,
+ * server/etcdserver/api/v3rpc/maintenance.go). Throws `cluster/etcd-snapshot-damaged`, with `name` and the offset, if
+ * it is truncated, modified or not a snapshot.
  */
 export async function readEtcdSnapshot(file: ReadableFile, name: string): Promise<EtcdSnapshot> {
   const bolt = await openBolt(file, name);
   const databaseBytes = bolt.pageBytes * bolt.pageCount;
   if (file.sizeBytes !== databaseBytes + hashBytes) {
-    const reason = `it ends, and not after the ${databaseBytes} bytes of its database and ${hashBytes} of their hash`;
+    const reason = `the file ends, but it should have ${databaseBytes} bytes of database and ${hashBytes} bytes of hash`;
     throw bolt.damaged(file.sizeBytes, reason);
   }
   const content = await readContent(bolt);
   const hash = createHash('sha256');
   for await (const chunk of file.stream(0, databaseBytes)) hash.update(chunk);
   if (!hash.digest().equals(await file.read(databaseBytes, hashBytes)))
-    throw bolt.damaged(databaseBytes, 'the SHA-256 is that of other bytes: some before it were changed');
+    throw bolt.damaged(databaseBytes, 'the SHA-256 does not match the data before it');
   return { ...content, sizeBytes: file.sizeBytes };
 }
 
@@ -66,7 +70,7 @@ async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeByte
         present[isDeletion(entry) ? 'delete' : 'add'](name);
         if (name.startsWith('/registry/leases/')) knowsUntil = readLeaseRenewal(entry.value) ?? knowsUntil;
       }
-      // The key is the revision, so that the last one is the newest (etcd, server/storage/mvcc/revision.go).
+      // The key is the revision, so the last entry is the newest (etcd, server/storage/mvcc/revision.go).
       const newest = entries.at(-1)?.key;
       if (newest !== undefined && newest.length >= 8) revision = Number(newest.readBigUInt64BE(0));
     }
@@ -74,14 +78,14 @@ async function readContent(bolt: BoltFile): Promise<Omit<EtcdSnapshot, 'sizeByte
   }
   const rootAt = bolt.rootPage * bolt.pageBytes;
   for (const bucket of ['key', 'members'])
-    if (!seen.has(bucket)) throw bolt.damaged(rootAt, `there is no bucket ${bucket}, which etcd always has`);
+    if (!seen.has(bucket)) throw bolt.damaged(rootAt, `the required bucket ${bucket} is missing`);
   return { revision, keys, totalKeys: present.size, members, ...(knowsUntil !== undefined && { knowsUntil }) };
 }
 
-/** A `t` behind the 17 bytes of the revision (etcd, server/storage/mvcc/revision.go). */
+/** A tombstone has a `t` after the 17 bytes of the revision (etcd, server/storage/mvcc/revision.go). */
 const isDeletion = ({ key }: BoltEntry): boolean => key.toString('latin1', 17) === 't';
 
-/** The first field of a `KeyValue` (etcd, api/mvccpb/kv.proto). */
+/** Reads the key, the first field of a `KeyValue` (etcd, api/mvccpb/kv.proto). */
 function readKeyName({ key, value }: BoltEntry, bolt: BoltFile): string {
   try {
     const reader = new BinaryReader(value);

@@ -17,7 +17,7 @@ const argsOf = (name: string) => digList(containerOf(name), 'args');
 const envOf = (name: string): Record<string, unknown> =>
   Object.fromEntries(digList(containerOf(name), 'env').map((one) => [String(dig(one, 'name')), dig(one, 'value')]));
 
-/** A controller that this project does not know. */
+/** A controller that Rackwright does not know. */
 const stranger = (ports: readonly object[]): KubeObject => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
@@ -43,18 +43,18 @@ const stranger = (ports: readonly object[]): KubeObject => ({
   },
 });
 
-describe('arrangeFlux with a pod network', () => {
-  it('changes nothing but the DNS domain of arguments', () => {
+describe('arrangeFlux with a CNI', () => {
+  it('rewrites the DNS domain in arguments and leaves the rest', () => {
     const same = JSON.stringify(arrangeFlux(release, { cni: 'flannel', dnsDomain: 'cluster.local' }));
-    // A repository takes over what `up` has installed.
+    // Lets the repository take over what `up` installed.
     expect(same.replace(',"--override-manager=rackwright"', '')).toBe(JSON.stringify(release));
     const other = arrangeFlux(release, { cni: 'flannel', dnsDomain: 'rack.local' });
     expect(JSON.stringify(other)).toBe(same.replaceAll('svc.cluster.local', 'svc.rack.local'));
   });
 });
 
-describe('arrangeFlux without a pod network', () => {
-  it('puts every controller into one pod on the host network that Recreate replaces', () => {
+describe('arrangeFlux without a CNI', () => {
+  it('merges all controllers into one host-network pod with the Recreate strategy', () => {
     const deployments = ofKind(none(), 'Deployment');
     expect(deployments.map((one) => one.metadata.name)).toEqual(['flux']);
     expect(deployments[0]?.['spec']).toMatchObject({
@@ -74,7 +74,7 @@ describe('arrangeFlux without a pod network', () => {
     );
   });
 
-  it('lets the pod onto a node that has no network, and off a node that is dead', () => {
+  it('tolerates a node without a CNI and leaves an unreachable node', () => {
     const tolerations = digList(podOf(none()), 'tolerations');
     for (const key of ['not-ready', 'node.cilium.io/agent-not-ready', 'uninitialized', 'control-plane']) {
       const found = tolerations.find((one) => digText(one, 'key')?.endsWith(key) === true);
@@ -87,7 +87,7 @@ describe('arrangeFlux without a pod network', () => {
     });
   });
 
-  it('lets its namespace have pods on the host network, and pods of its priority', () => {
+  it('allows host-network and critical-priority pods in its namespace', () => {
     const namespace = ofKind(none(), 'Namespace')[0];
     expect(namespace?.metadata.labels).toMatchObject({
       'pod-security.kubernetes.io/enforce': 'privileged',
@@ -99,7 +99,7 @@ describe('arrangeFlux without a pod network', () => {
     expect(JSON.stringify(ofKind(none(without), 'ResourceQuota'))).toContain('system-cluster-critical');
   });
 
-  it('gives no host port twice, neither in ports nor in arguments', () => {
+  it('uses each host port once, in ports and in arguments', () => {
     const extra = stranger([
       { name: 'http-prom', containerPort: 8080 },
       { name: 'healthz', containerPort: 9440 },
@@ -116,7 +116,7 @@ describe('arrangeFlux without a pod network', () => {
     }
   });
 
-  it('tells each controller its ports, those without a guard on loopback only', () => {
+  it('assigns ports to each controller and binds unprotected ones to loopback', () => {
     expect(argsOf('source-controller')).toEqual(
       expect.arrayContaining(['--storage-addr=127.0.0.1:9790', '--metrics-addr=:9791', '--health-addr=127.0.0.1:9792']),
     );
@@ -126,7 +126,7 @@ describe('arrangeFlux without a pod network', () => {
     expect(argsOf('kustomize-controller')).toContain('--health-addr=127.0.0.1:9794');
   });
 
-  it('says each flag once and keeps the arguments of the release', () => {
+  it('sets each flag once and keeps the upstream arguments', () => {
     for (const name of ['source-controller', 'kustomize-controller', 'helm-controller', 'notification-controller']) {
       const flags = argsOf(name).map((arg) => String(arg).split('=')[0]);
       expect(new Set(flags).size).toBe(flags.length);
@@ -137,13 +137,13 @@ describe('arrangeFlux without a pod network', () => {
     );
   });
 
-  it('sends events within the pod, or nowhere when nobody listens', () => {
+  it('sends events within the pod, or nowhere without a notification controller', () => {
     expect(argsOf('helm-controller')).toContain('--events-addr=http://127.0.0.1:9690/');
     const quiet = none(release.filter((object) => object.metadata.name !== 'notification-controller'));
     expect(JSON.stringify(containerOf('helm-controller', quiet))).not.toContain('--events-addr');
   });
 
-  it('lets the controllers reach the API through KubePrism and artifacts through loopback', () => {
+  it('reaches the API through KubePrism and artifacts through loopback', () => {
     expect(envOf('kustomize-controller')).toMatchObject({
       KUBERNETES_SERVICE_HOST: 'localhost',
       KUBERNETES_SERVICE_PORT: '7445',
@@ -152,12 +152,12 @@ describe('arrangeFlux without a pod network', () => {
     expect(envOf('kustomize-controller')).not.toHaveProperty('SOURCE_WATCHER_LOCALHOST');
   });
 
-  it('reads the memory limit of the container by its new name', () => {
+  it('reads the memory limit by the new container name', () => {
     const limit = digList(containerOf('helm-controller'), 'env').find((one) => dig(one, 'name') === 'GOMEMLIMIT');
     expect(dig(limit, 'valueFrom', 'resourceFieldRef', 'containerName')).toBe('helm-controller');
   });
 
-  it('lets the kubelet probe where the controller listens', () => {
+  it('points probes at the address where the controller listens', () => {
     expect(dig(containerOf('source-controller'), 'readinessProbe', 'httpGet')).toEqual({
       path: '/',
       port: 9790,
@@ -169,7 +169,7 @@ describe('arrangeFlux without a pod network', () => {
     });
   });
 
-  it('mounts only volumes that there are, each with a name of its own', () => {
+  it('mounts only existing volumes, each with a unique name', () => {
     const volumes = digList(podOf(none()), 'volumes').map((one) => dig(one, 'name'));
     expect(new Set(volumes).size).toBe(volumes.length);
     for (const mount of containersOf(none()).flatMap((one) => digList(one, 'volumeMounts'))) {
@@ -177,7 +177,7 @@ describe('arrangeFlux without a pod network', () => {
     }
   });
 
-  it('has one account in the place of all, in every binding', () => {
+  it('replaces all controller ServiceAccounts with one in every binding', () => {
     expect(ofKind(none(), 'ServiceAccount').map((one) => one.metadata.name)).toEqual(['flux']);
     expect(dig(podOf(none()), 'serviceAccountName')).toBe('flux');
     const bindings = ofKind(none(), 'ClusterRoleBinding');
@@ -187,7 +187,7 @@ describe('arrangeFlux without a pod network', () => {
     }
   });
 
-  it('leaves accounts alone that are not of a controller', () => {
+  it('leaves other ServiceAccounts unchanged', () => {
     const account: KubeObject = {
       apiVersion: 'v1',
       kind: 'ServiceAccount',
@@ -202,13 +202,13 @@ describe('arrangeFlux without a pod network', () => {
     expect(none([...release, account, binding])).toEqual(expect.arrayContaining([account, binding]));
   });
 
-  it('leads the webhook Service to the pod and leaves out Services of what is on loopback', () => {
+  it('points the webhook Service at the pod and drops Services of loopback ports', () => {
     const services = ofKind(none(), 'Service');
     expect(services.map((one) => one.metadata.name)).toEqual(['webhook-receiver']);
     expect(services[0]?.['spec']).toMatchObject({ selector: { app: 'flux' }, ports: [{ port: 80, targetPort: 9797 }] });
   });
 
-  it('takes in controllers that it does not know, with all their containers', () => {
+  it('includes unknown controllers with all their containers', () => {
     const objects = none([...release, stranger([{ name: 'healthz', containerPort: 9440 }])]);
     expect(containerOf('odd-controller', objects)).toMatchObject({
       image: 'x/odd:v1',
@@ -218,17 +218,17 @@ describe('arrangeFlux without a pod network', () => {
     expect(containerOf('odd-controller-helper', objects)).toMatchObject({ image: 'x/helper:v1' });
   });
 
-  it('keeps definitions and everything else as it is', () => {
+  it('leaves CRDs and other objects unchanged', () => {
     const untouched = ['CustomResourceDefinition', 'ClusterRole', 'NetworkPolicy', 'ResourceQuota'];
     for (const kind of untouched) expect(ofKind(none(), kind)).toEqual(ofKind(release, kind));
   });
 
-  it('refuses a manifest without controllers and one whose ports collide', () => {
+  it('refuses a manifest without controllers or with colliding ports', () => {
     expect(() => none(release.filter((object) => object.kind !== 'Deployment'))).toThrow('no Deployment');
     expect(() => none([...release, stranger([{ name: 'odd', containerPort: 9790 }])])).toThrow('9790');
   });
 
-  it('refuses a Deployment that is not one, and names it', () => {
+  it('refuses a malformed Deployment and names it', () => {
     const broken: KubeObject = { ...stranger([]), spec: { template: { spec: { containers: 'x' } } } };
     expect(() => none([...release, broken])).toThrow(/odd-controller.*spec\.template\.spec\.containers/);
   });

@@ -6,19 +6,18 @@ import { fluxNamespace } from './flux-objects.ts';
 import { type PortPlan, planPorts, portRoles } from './flux-ports.ts';
 
 export interface FluxArrangement {
-  /** `none`: Flux runs before the pod network, which it will install. */
+  /** `none` means that Flux runs before the CNI, which it will install. */
   readonly cni: 'none' | 'flannel';
   readonly dnsDomain: string;
-  /** It is to install a platform, and so is a Flux of 2.8 or newer. */
+  /** Flux will install a platform, which implies Flux 2.8 or newer. */
   readonly hasPlatform?: boolean;
 }
 
 /**
- * The objects of a Flux release manifest as this cluster needs them. With a pod network they stay as they are, but for
- * the cluster's DNS domain and for what Flux takes over from us. Without one, all controllers of the release, known or not, become one pod on the host
- * network with one service account that takes the place of theirs in every binding. Services of what then listens on
- * loopback only are left out; NetworkPolicies stay, and do not hold for a pod on the host network.
- * Fault `flux/manifest-unusable`.
+ * Adapts a Flux release manifest to this cluster. With a CNI, only the cluster DNS domain and the kustomize-controller
+ * flags change. Without one, all controllers, known or not, are merged into one host-network pod with one
+ * ServiceAccount that replaces theirs in every binding. Services of ports that now listen only on loopback are dropped.
+ * NetworkPolicies are kept, but do not apply to a host-network pod. Fault `flux/manifest-unusable`.
  */
 export function arrangeFlux(
   objects: readonly KubeObject[],
@@ -52,7 +51,7 @@ const account: KubeObject = {
   metadata: { name: hostPodName, namespace: fluxNamespace, labels: { 'app.kubernetes.io/part-of': 'flux' } },
 };
 
-/** Outside of kube-system, pods of a critical priority class need a quota that speaks of it. */
+/** Outside kube-system, pods with a critical priority class need a ResourceQuota scoped to that class. */
 const criticalPods: KubeObject = {
   apiVersion: 'v1',
   kind: 'ResourceQuota',
@@ -72,7 +71,7 @@ const isController = ({ kind, metadata }: KubeObject) => kind === 'Deployment' &
 const isAccountOf = ({ kind, metadata }: KubeObject, accounts: ReadonlySet<string>) =>
   kind === 'ServiceAccount' && metadata.namespace === fluxNamespace && accounts.has(metadata.name);
 
-/** The release writes the default domain into arguments; it is never elsewhere in a Deployment. */
+/** Replaces the default cluster domain, which occurs only in a Deployment's arguments. */
 function withDomain(object: KubeObject, domain: string): KubeObject {
   const inText = (value: unknown): unknown =>
     typeof value === 'string' ? value.replaceAll('.svc.cluster.local', `.svc.${domain}`) : value;
@@ -80,12 +79,12 @@ function withDomain(object: KubeObject, domain: string): KubeObject {
 }
 
 /**
- * What `up` has applied and a repository holds later belongs to the repository alone: else a field that is taken out there would
- * stay (kustomize-controller, `--override-manager`).
+ * Makes the repository the only owner of objects that `up` applied first. Otherwise a field removed from the repository
+ * would remain (kustomize-controller, `--override-manager`).
  */
 const takingOver = `--override-manager=${fieldManager}`;
 
-/** Else the revision that mends a layer is not looked at before the broken one has used up its ten minutes. */
+/** Otherwise a revision that fixes a layer is not applied until the broken one has used up its ten-minute timeout. */
 const mendingAtOnce = '--feature-gates=CancelHealthCheckOnNewRevision=true';
 
 function withKustomizeFlags(deployment: KubeObject, flags: readonly string[]): KubeObject {
@@ -97,7 +96,7 @@ function withKustomizeFlags(deployment: KubeObject, flags: readonly string[]): K
   return copy;
 }
 
-/** Talos lets only `baseline` pods into a namespace that does not say otherwise, and the host network is not baseline. */
+/** Labels the namespace as privileged. Talos defaults to `baseline`, which forbids the host network. */
 function privileged(namespace: KubeObject): KubeObject {
   const level = Object.fromEntries(
     ['enforce', 'warn', 'audit'].map((mode) => [`pod-security.kubernetes.io/${mode}`, 'privileged']),
@@ -106,7 +105,7 @@ function privileged(namespace: KubeObject): KubeObject {
   return { ...namespace, metadata: { ...metadata, labels: { ...metadata.labels, ...level } } };
 }
 
-/** The binding with the one account in place of the controllers' accounts. */
+/** Replaces the controllers' ServiceAccounts in a binding with the shared one. */
 function rebound(binding: KubeObject, accounts: ReadonlySet<string>): KubeObject {
   const isReplaced = (subject: unknown) =>
     dig(subject, 'kind') === 'ServiceAccount' &&
@@ -121,7 +120,7 @@ function rebound(binding: KubeObject, accounts: ReadonlySet<string>): KubeObject
   };
 }
 
-/** A Service of a controller leads to the one pod, by the ports that are open there; without any it is left out. */
+/** Points a controller's Service at the shared pod, keeping only exposed ports. Drops the Service if none remain. */
 function redirected(service: KubeObject, deployments: readonly FluxDeployment[], plan: PortPlan): KubeObject[] {
   const selector = Object.entries((dig(service, 'spec', 'selector') ?? {}) as Record<string, string>);
   const target = deployments.find(({ spec }) => {

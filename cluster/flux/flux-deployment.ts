@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { defineFault } from '../../core/fault.ts';
 import { type KubeObject, nameOf } from '../kube/kube-object.ts';
 
-/** What of a controller's Deployment the arrangement touches; everything else passes through unread. */
+/** Schemas for the Deployment fields that `arrangeFlux` changes. All other fields pass through. */
 const named = z.looseObject({ name: z.string() });
 const probe = z.looseObject({
   httpGet: z.looseObject({ port: z.union([z.string(), z.int()]), host: z.string().optional() }).optional(),
@@ -57,12 +57,12 @@ export type FluxProbe = z.output<typeof probe>;
 export const fluxManifestUnusable = defineFault<{ why: string }>('flux/manifest-unusable', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ why }) => `The Flux manifest cannot be arranged for a cluster without a pod network: ${why}`,
-  state: () => 'Nothing of it was applied.',
-  remedy: () => 'Give the install.yaml of a Flux release, or set cluster.cni to flannel.',
+  title: ({ why }) => `The Flux manifest cannot be adapted to a cluster without a CNI: ${why}`,
+  state: () => 'Nothing from the manifest was applied.',
+  remedy: () => 'Use the install.yaml of a Flux release, or set cluster.cni to flannel.',
 });
 
-/** The Deployment with its parts in reach. Fault `flux/manifest-unusable` names what it lacks. */
+/** Parses a controller's Deployment. The fault `flux/manifest-unusable` names the invalid field. */
 export function parseFluxDeployment(object: KubeObject): FluxDeployment {
   const parsed = deployment.safeParse(object);
   if (parsed.success) return parsed.data;

@@ -3,14 +3,17 @@ import { type HostPort, type PortPlan, type PortRole, portRoles } from './flux-p
 
 const loopback = '127.0.0.1';
 
-/** Talos serves the Kubernetes API on every node here, without Services and without a pod network (KubePrism). */
+/** KubePrism: Talos serves the Kubernetes API here on every node, without Services or a CNI. */
 const kubePrism = { KUBERNETES_SERVICE_HOST: 'localhost', KUBERNETES_SERVICE_PORT: '7445' };
 
-/** A Kustomization that waits holds a worker until it is ready or out of time: the default of 2 or 4 lanes is a queue. */
+/**
+ * A waiting Kustomization occupies a worker until it is ready or times out, so the default of 2 or 4 workers is too
+ * few.
+ */
 const lanes = ['--concurrent=10', '--requeue-dependency=5s'];
 const withLanes = ['source-controller', 'kustomize-controller', 'helm-controller'];
 
-/** Where in the pod a controller listens; `undefined` when the release has no such controller, or it has no such port. */
+/** Looks up a controller's port in the pod; `undefined` if the release has no such controller or port. */
 type Directory = (controller: string, role: PortRole) => number | undefined;
 
 export function directoryOf(deployments: readonly FluxDeployment[], plan: PortPlan): Directory {
@@ -21,7 +24,7 @@ export function directoryOf(deployments: readonly FluxDeployment[], plan: PortPl
       .find((port) => port.role === role)?.number;
 }
 
-/** A container of a controller as one of many in a pod on the host network. */
+/** Adapts a controller's container to run in the shared host-network pod. */
 export function hostContainer(
   container: FluxContainer,
   controller: string,
@@ -72,7 +75,7 @@ function envOf(container: FluxContainer, name: string, portOf: Directory) {
   };
   const ours = dropUndefined({
     ...kubePrism,
-    // Artifact URLs name a Service; with these two the controllers that fetch them put this host in its place.
+    // Artifact URLs refer to a Service. These two variables make the controllers fetch from loopback instead.
     SOURCE_CONTROLLER_LOCALHOST: storageAt('source-controller'),
     SOURCE_WATCHER_LOCALHOST: storageAt('source-watcher'),
   });
@@ -83,14 +86,16 @@ function envOf(container: FluxContainer, name: string, portOf: Directory) {
   ];
 }
 
-/** GOMEMLIMIT is read from the limit of a container by its name. */
+/** Updates the container name in a resourceFieldRef, from which GOMEMLIMIT is read. */
 function renamedIn(variable: NonNullable<FluxContainer['env']>[number], name: string): typeof variable {
   const reference = variable.valueFrom?.resourceFieldRef;
   if (reference?.containerName === undefined) return variable;
   return { ...variable, valueFrom: { ...variable.valueFrom, resourceFieldRef: { ...reference, containerName: name } } };
 }
 
-/** A probe names its port as the release does; on loopback it must be told where, or the kubelet asks the node's address. */
+/**
+ * Remaps a probe to the host port. A loopback port needs an explicit host, or the kubelet probes the node's address.
+ */
 function onHost(probe: FluxProbe, ports: readonly HostPort[]): FluxProbe {
   const { httpGet } = probe;
   const port = ports.find(({ original }) => original.name === httpGet?.port || original.number === httpGet?.port);

@@ -4,10 +4,12 @@ import { directoryOf, hostContainer } from './flux-host-container.ts';
 import { fluxNamespace } from './flux-objects.ts';
 import type { PortPlan } from './flux-ports.ts';
 
-/** Name of the one Deployment, of its service account, and value of its pods' `app` label. */
+/** The name of the merged Deployment and its ServiceAccount, and the `app` label of its pods. */
 export const hostPodName = 'flux';
 
-/** A node without a pod network has the first taint; whoever brings the network adds and removes the second and third. */
+/**
+ * A node without a CNI has the first taint. The second and third are added and removed by whatever sets up the network.
+ */
 const tolerations = [
   ...[
     'node.kubernetes.io/not-ready',
@@ -15,13 +17,13 @@ const tolerations = [
     'node.cilium.io/agent-not-ready',
     'node-role.kubernetes.io/control-plane',
   ].map((key) => ({ key, operator: 'Exists' })),
-  // Off a dead node after five minutes, as any pod.
+  // Leave an unreachable node after five minutes, like any other pod.
   { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 },
 ];
 
 /**
- * All controllers as containers of one pod on the host network: the only form that can run before there is a pod
- * network, because they reach the API through KubePrism and each other through loopback.
+ * Merges all controllers into one host-network pod. This is the only form that runs without a CNI: the controllers
+ * reach the API through KubePrism and each other through loopback.
  */
 export function hostPodOf(deployments: readonly FluxDeployment[], plan: PortPlan): KubeObject {
   const pods = deployments.map(({ metadata, spec }) => ({ controller: metadata.name, pod: spec.template.spec }));
@@ -39,7 +41,7 @@ export function hostPodOf(deployments: readonly FluxDeployment[], plan: PortPlan
     metadata: { name: hostPodName, namespace: fluxNamespace, labels },
     spec: {
       replicas: 1,
-      // Two pods cannot have the same host ports.
+      // Two pods cannot bind the same host ports.
       strategy: { type: 'Recreate' },
       selector: { matchLabels: { app: hostPodName } },
       template: {
@@ -47,7 +49,7 @@ export function hostPodOf(deployments: readonly FluxDeployment[], plan: PortPlan
         spec: {
           serviceAccountName: hostPodName,
           hostNetwork: true,
-          // Cluster DNS runs on the pod network; the node's resolver knows public names.
+          // Cluster DNS needs the CNI. The node's resolver can resolve public names.
           dnsPolicy: 'Default',
           priorityClassName: 'system-cluster-critical',
           terminationGracePeriodSeconds: Math.max(...pods.map(({ pod }) => pod.terminationGracePeriodSeconds ?? 30)),
@@ -66,7 +68,7 @@ export function hostPodOf(deployments: readonly FluxDeployment[], plan: PortPlan
   };
 }
 
-/** Labels on which all controllers agree, such as `app.kubernetes.io/part-of`. */
+/** The labels that all controllers share, such as `app.kubernetes.io/part-of`. */
 function sharedLabels(deployments: readonly FluxDeployment[]): Record<string, string> {
   const [first, ...others] = deployments.map(({ metadata }) => Object.entries(metadata.labels ?? {}));
   const rest = others.map((labels) => Object.fromEntries(labels));

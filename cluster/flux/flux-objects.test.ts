@@ -23,25 +23,25 @@ describe('fluxObjects', () => {
     ['a plain-HTTP OCI artifact with a secret', { ...oci, insecure: true, secret: 'pull' } satisfies FluxSource],
     ['a git repository', git],
     ['a git repository with a secret', { ...git, secret: 'flux-system' } satisfies FluxSource],
-  ])('fits the definitions of Flux for %s', (_, source) => {
+  ])('matches the Flux CRDs for %s', (_, source) => {
     const objects = fluxObjects(source);
     expect(problemsOf(objects.source)).toEqual([]);
     expect(problemsOf(objects.kustomization)).toEqual([]);
   });
 
-  it('would notice a field that Flux does not know', () => {
+  it('detects a field that the Flux CRDs do not define', () => {
     const { source } = fluxObjects(oci);
     expect(problemsOf({ ...source, spec: { ...(source['spec'] as object), tag: 'v1' } })).not.toEqual([]);
   });
 
-  it('has the names of flux bootstrap', () => {
+  it('uses the same names as flux bootstrap', () => {
     const { source, kustomization } = fluxObjects(git);
     expect(source.metadata).toEqual({ name: 'flux-system', namespace: 'flux-system' });
     expect(kustomization.metadata).toEqual({ name: 'flux-system', namespace: 'flux-system' });
     expect(kustomization['spec']).toMatchObject({ sourceRef: { kind: 'GitRepository', name: 'flux-system' } });
   });
 
-  it('points at what the rack file names', () => {
+  it('points at the source in the rack file', () => {
     expect(fluxObjects({ ...oci, insecure: true, secret: 'pull' }).source['spec']).toEqual({
       interval: '1m0s',
       url: 'oci://10.0.0.2:5000/rack',

@@ -1,13 +1,13 @@
 import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
 import { digText, type KubeObject } from '../kube/kube-object.ts';
 
-/** Name and namespace of what `flux bootstrap` makes, so that its commands and the habits of operators go on working. */
+/** The name and namespace that `flux bootstrap` uses, so that the flux CLI and familiar commands work. */
 export const fluxNamespace = 'flux-system';
 const metadata = { name: 'flux-system', namespace: fluxNamespace } as const;
 
 /**
- * The source of the cluster's configuration and the Kustomization that applies it, with the names and intervals of
- * `flux bootstrap`. A failed Kustomization is tried again after a minute rather than at the next interval.
+ * The cluster's Flux source and root Kustomization, with the names and intervals of `flux bootstrap`. A failed
+ * Kustomization is retried after a minute instead of at the next interval.
  */
 export function fluxObjects(source: FluxSource): { source: KubeObject; kustomization: KubeObject } {
   return {
@@ -41,9 +41,9 @@ export function fluxObjects(source: FluxSource): { source: KubeObject; kustomiza
   };
 }
 
-/** A folder of the source as a Kustomization names it: `./` and its path. */
+/** Formats a folder as a Kustomization path, with a leading `./`. */
 export const fluxPath = (path: string): string => `./${path.replace(/^(\.?\/+|\.$)/, '')}`;
 
-/** The revision that a source has fetched, or that a Kustomization has applied, in the words of Flux: `main@sha1:…`. */
+/** The revision that a source has fetched or a Kustomization has applied, in Flux's format: `main@sha1:…`. */
 export const revisionOf = (object: KubeObject): string | undefined =>
   digText(object, 'status', 'artifact', 'revision') ?? digText(object, 'status', 'lastAppliedRevision');

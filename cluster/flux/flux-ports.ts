@@ -1,12 +1,12 @@
 import { type FluxContainer, type FluxDeployment, fluxManifestUnusable } from './flux-deployment.ts';
 
-/** What a controller listens for. Each has one flag in all controllers of Flux 2. */
+/** The purpose of a controller port. Each role has the same flag in all Flux 2 controllers. */
 export type PortRole = 'storage' | 'events' | 'receiver' | 'metrics' | 'health';
 
 /**
- * `open` roles are reached from other machines: Prometheus and git forges. The others had a NetworkPolicy before them
- * that no longer holds on the host network, and their only clients are the kubelet and containers of the same pod:
- * they listen on loopback.
+ * `open` roles are reached from other machines: Prometheus and git webhooks. The others listen on loopback, because
+ * their NetworkPolicy does not apply on the host network and their only clients are the kubelet and the pod's own
+ * containers.
  */
 export const portRoles: Readonly<Record<PortRole, { flag: string; open: boolean }>> = {
   storage: { flag: '--storage-addr', open: false },
@@ -17,18 +17,18 @@ export const portRoles: Readonly<Record<PortRole, { flag: string; open: boolean 
 };
 
 export interface HostPort {
-  /** Name and number in the release, by which probes and Services know it. */
+  /** The name and number in the release manifest, which probes and Services refer to. */
   readonly original: { readonly name: string | undefined; readonly number: number };
-  /** Absent for a port whose flag nobody knows: it keeps its number. */
+  /** Absent for a port with no known flag. Such a port keeps its number. */
   readonly role?: PortRole;
   readonly name: string;
   readonly number: number;
 }
 
-/** Host ports by controller and container, in the order of the release. */
+/** Host ports by container, in manifest order. */
 export type PortPlan = ReadonlyMap<FluxContainer, readonly HostPort[]>;
 
-/** Numbers that are seen to be free beside Talos, Cilium, Kube-OVN, LINSTOR and node exporters. */
+/** Ports that were observed to be free alongside Talos, Cilium, Kube-OVN, LINSTOR and node exporters. */
 const knownPorts: Readonly<Record<string, Partial<Record<PortRole, number>>>> = {
   'source-controller': { storage: 9790, metrics: 9791, health: 9792 },
   'kustomize-controller': { metrics: 9793, health: 9794 },
@@ -40,15 +40,15 @@ const firstSpare = 9694;
 const lastSpare = 9789;
 
 /**
- * Gives every port of every controller a number of its own on the host, the same for the same release. Fault
- * `flux/manifest-unusable` when a port with no known flag is taken.
+ * Assigns a unique host port to every controller port, deterministically. Throws `flux/manifest-unusable` if a port
+ * with no known flag is taken.
  */
 export function planPorts(deployments: readonly FluxDeployment[]): PortPlan {
   const taken = new Set(Object.values(knownPorts).flatMap((ports) => Object.values(ports)));
   let spare = firstSpare;
   const nextSpare = (): number => {
     while (taken.has(spare)) spare += 1;
-    if (spare > lastSpare) throw fluxManifestUnusable({ why: 'it has more ports than there are spare host ports' });
+    if (spare > lastSpare) throw fluxManifestUnusable({ why: 'it needs more host ports than are available' });
     taken.add(spare);
     return spare;
   };
@@ -64,7 +64,9 @@ export function planPorts(deployments: readonly FluxDeployment[]): PortPlan {
           return { original, role, name: `${role}-${number}`, number };
         }
         if (taken.has(containerPort)) {
-          throw fluxManifestUnusable({ why: `${metadata.name} listens on ${containerPort}, which another one has` });
+          throw fluxManifestUnusable({
+            why: `${metadata.name} listens on port ${containerPort}, which another controller uses`,
+          });
         }
         taken.add(containerPort);
         return { original, name: `port-${containerPort}`, number: containerPort };

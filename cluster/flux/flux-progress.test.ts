@@ -12,11 +12,11 @@ const object = (kind: string, ready: string, revision: string, more: object = {}
 const source = object('GitRepository', 'True', 'b');
 
 it.each([
-  ['applied', 'it has applied what was fetched', object('Kustomization', 'True', 'b')],
+  ['applied', 'the fetched revision is applied', object('Kustomization', 'True', 'b')],
   ['busy', 'a newer revision is fetched', object('Kustomization', 'True', 'a')],
-  ['busy', 'it looks again, as every few minutes', object('Kustomization', 'Unknown', 'b')],
-  ['failed', 'the same revision cannot be applied any more', object('Kustomization', 'False', 'b')],
-  ['failed', 'somebody has suspended it', object('Kustomization', 'True', 'b', { spec: { suspend: true } })],
+  ['busy', 'it is reconciling periodically', object('Kustomization', 'Unknown', 'b')],
+  ['failed', 'the same revision no longer applies', object('Kustomization', 'False', 'b')],
+  ['failed', 'it is suspended', object('Kustomization', 'True', 'b', { spec: { suspend: true } })],
   ['absent', 'there is no Kustomization', undefined],
 ])('is %s when %s', (kind, _what, kustomization) => {
   expect(fluxProgress(source, kustomization)).toMatchObject({ kind });

@@ -3,14 +3,14 @@ import { readiness } from '../kube/readiness.ts';
 import { revisionOf } from './flux-objects.ts';
 
 /**
- * How far Flux is with the source that the cluster was handed to it with. `busy`: it is at work and has not failed, as happens
- * every few minutes in a cluster that is well.
+ * The progress of Flux on the cluster's source. `busy` means reconciling without failure, which happens every few
+ * minutes in a healthy cluster.
  */
 export type FluxProgress =
   | { readonly kind: 'applied'; readonly revision: string }
   | { readonly kind: 'absent' | 'busy' | 'failed'; readonly reason: string };
 
-/** What the two objects of `fluxObjects` say, as they are in the cluster now. */
+/** Derives the progress from the current status of the two objects of `fluxObjects`. */
 export function fluxProgress(source: KubeObject | undefined, kustomization: KubeObject | undefined): FluxProgress {
   if (source === undefined || kustomization === undefined) {
     return { kind: 'absent', reason: `it has no ${source === undefined ? 'source' : 'Kustomization'}` };

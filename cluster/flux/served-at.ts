@@ -2,7 +2,7 @@ import type { Endpoint } from '../../core/ports.ts';
 import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
 import { parseIpv4 } from '../../core/values/ipv4.ts';
 
-/** Where `up` serves a source itself; `undefined` for one that others serve, and for an address at which nobody could. */
+/** The endpoint on which `up` serves the source itself; `undefined` for an external source or an invalid address. */
 export function servedAt(source: FluxSource | undefined): Endpoint | undefined {
   if (source?.kind !== 'OCIRepository' || !source.served) return undefined;
   const [, address = '', digits] = /^oci:\/\/([\d.]+):([1-9]\d*)\/[a-z\d]{2,}(-[a-z\d]+)*$/.exec(source.url) ?? [];

@@ -5,7 +5,7 @@ const line = (labels: string, value = '1') => `apiserver_requested_deprecated_ap
 const cronJobs = { apiVersion: 'batch/v1beta1', resource: 'cronjobs', removedIn: '1.25' };
 
 describe('parseDeprecatedApis', () => {
-  it('tells what was used and goes away, and leaves out what stays', () => {
+  it('lists requested APIs that will be removed and omits the rest', () => {
     const metrics = [
       '# HELP apiserver_requested_deprecated_apis [STABLE] Gauge of deprecated APIs that have been requested',
       line('group="batch",removed_release="1.25",resource="cronjobs",subresource="",version="v1beta1"'),
@@ -26,7 +26,7 @@ describe('findWriters', () => {
     metadata: { name, namespace: 'jobs', managedFields: [{ manager, apiVersion }] },
   });
 
-  it('names who has written through the old version, asked through another one', async () => {
+  it('names the managers that wrote through the old version, querying another version', async () => {
     const asked: string[] = [];
     const client = {
       versionsOf: async () => ['batch/v1beta1', 'batch/v1'],

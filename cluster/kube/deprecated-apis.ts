@@ -1,7 +1,7 @@
 import type { KubeClient } from './kube-client.ts';
 import { dig, digList, digText, type KubeObject } from './kube-object.ts';
 
-/** An API that somebody has used since an API server has started, and that a later release does not have. */
+/** An API that was requested since the API server started and that a later release removes. */
 export interface DeprecatedApi {
   /** `batch/v1beta1`. */
   readonly apiVersion: string;
@@ -11,7 +11,7 @@ export interface DeprecatedApi {
   readonly removedIn: string;
 }
 
-/** Reads `apiserver_requested_deprecated_apis` of an API server's metrics; what is not to be removed yet is left out. */
+/** Parses `apiserver_requested_deprecated_apis` from API server metrics. Omits APIs with no removal release. */
 export function parseDeprecatedApis(metrics: string): readonly DeprecatedApi[] {
   return metrics.split('\n').flatMap((line) => {
     const [, labels, value] = /^apiserver_requested_deprecated_apis\{(.*)\} (\S+)$/.exec(line) ?? [];
@@ -24,8 +24,8 @@ export function parseDeprecatedApis(metrics: string): readonly DeprecatedApi[] {
 }
 
 /**
- * Who has written objects through this API, as the objects remember: `helm (jobs/nightly)`. Who only reads, nobody remembers. Asks through
- * another version of the group where there is one: asking through this one would count as a use of it.
+ * Lists the field managers that wrote objects through this API: `helm (jobs/nightly)`. Read-only clients leave no
+ * trace. Queries another version of the group, because querying this one would count as a use.
  */
 export async function findWriters(
   { apiVersion, resource }: DeprecatedApi,
@@ -45,7 +45,7 @@ function writersIn(objects: readonly KubeObject[], apiVersion: string): readonly
   const places = new Map<string, string[]>();
   for (const { metadata } of objects)
     for (const one of digList(metadata, 'managedFields')) {
-      const manager = digText(one, 'manager') ?? 'somebody';
+      const manager = digText(one, 'manager') ?? 'unknown manager';
       if (dig(one, 'apiVersion') !== apiVersion) continue;
       const name = metadata.namespace === undefined ? metadata.name : `${metadata.namespace}/${metadata.name}`;
       places.set(manager, [...(places.get(manager) ?? []), name]);

@@ -51,7 +51,7 @@ async function faultOf(asked: Promise<unknown>): Promise<Fault> {
   throw new Error('no fault');
 }
 
-/** Answers everything with a page for people, as a proxy does that wants a login. */
+/** Answers every request with HTML, like a proxy that requires a login. */
 async function loginPage() {
   const { crt: cert, key } = credentials.server;
   const server = createSecureServer({ cert, key }, (_, response) => response.end('<html>Please log in')).listen(
@@ -63,7 +63,7 @@ async function loginPage() {
   return { port, close: () => server.close().closeAllConnections() };
 }
 
-/** Takes connections and never says a word. */
+/** Accepts connections and never responds. */
 async function silentServer() {
   const sockets: Socket[] = [];
   const server = createServer((socket) => sockets.push(socket)).listen(0, '127.0.0.1');
@@ -77,20 +77,20 @@ async function silentServer() {
 }
 
 describe('apply', () => {
-  it('makes an object, and makes nothing of a second time', async () => {
+  it('creates an object and is idempotent', async () => {
     const first = await client.apply(configMap('twice', { a: '1' }));
     const second = await client.apply(configMap('twice', { a: '1' }));
     expect(first).toMatchObject({ data: { a: '1' } });
     expect(second.metadata.resourceVersion).toBe(first.metadata.resourceVersion);
   });
 
-  it('takes away what it applied before and applies no more, and nothing else', async () => {
+  it('removes only the fields that it applied before and no longer sets', async () => {
     await client.apply(configMap('less', { a: '1', b: '2' }));
     store.put({ ...configMap('less', { a: '1', b: '2', theirs: '3' }) }, 'somebody');
     expect(await client.apply(configMap('less', { a: '1' }))).toMatchObject({ data: { a: '1', theirs: '3' } });
   });
 
-  it('keeps every field of a definition, also those that typed clients rename', async () => {
+  it('keeps every CRD field, including those that typed clients rename', async () => {
     const schema = {
       type: 'object',
       properties: { spec: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true, default: {}, enum: [{}] } },
@@ -110,7 +110,7 @@ describe('apply', () => {
     expect(applied['spec']).toEqual(crd['spec']);
   });
 
-  it('names who owns a field and changes nothing', async () => {
+  it('reports the owner of a conflicting field and changes nothing', async () => {
     store.put(configMap('theirs', { a: 'theirs' }), 'kubectl');
     const fault = await faultOf(client.apply(configMap('theirs', { a: 'ours' })));
     expect(fault).toMatchObject({ code: 'kube/conflict', kind: 'operator' });
@@ -119,7 +119,7 @@ describe('apply', () => {
     expect(store.find('v1', 'ConfigMap', 'theirs', 'default')).toMatchObject({ data: { a: 'theirs' } });
   });
 
-  it('waits for a namespace and for a kind that are not there yet', async () => {
+  it('treats a missing namespace or kind as transient', async () => {
     const fault = await faultOf(client.apply(configMap('x', {}, 'nowhere')));
     expect(fault).toMatchObject({ code: 'kube/not-found', kind: 'environment' });
     expect(fault.message).toContain('namespaces "nowhere" not found');
@@ -127,7 +127,7 @@ describe('apply', () => {
     expect(await faultOf(client.apply(odd))).toMatchObject({ code: 'kube/not-found', kind: 'environment' });
   });
 
-  it('finds a kind that was not served when it was first asked for', async () => {
+  it('finds a kind that was not served at the first request', async () => {
     const late = { apiVersion: 'late.example.com/v1', kind: 'Late', metadata: { name: 'a' }, spec: {} };
     await faultOf(client.apply(late));
     await client.apply({
@@ -145,7 +145,7 @@ describe('apply', () => {
     expect(await client.apply(late)).toMatchObject(late);
   });
 
-  it('shows what the API has against an object, but never the content of a Secret', async () => {
+  it('shows validation errors but never the content of a Secret', async () => {
     const bad = { ...configMap('x', {}), metadata: { name: 'not a name' } };
     const fault = await faultOf(client.apply(bad));
     expect(fault).toMatchObject({ code: 'kube/rejected', kind: 'operator' });
@@ -157,7 +157,7 @@ describe('apply', () => {
 });
 
 describe('get and list', () => {
-  it('give objects as they are', async () => {
+  it('return objects unchanged', async () => {
     store.put(configMap('one', { a: '1' }, 'kube-public'));
     store.put(configMap('two', { a: '2' }, 'kube-public'));
     expect(await client.get('v1', 'ConfigMap', 'one', 'kube-public')).toMatchObject(
@@ -171,7 +171,7 @@ describe('get and list', () => {
     expect((await client.list('v1', 'ConfigMap')).length).toBeGreaterThan(listed.length);
   });
 
-  it('give nothing for what is not there, also when its kind is not served', async () => {
+  it('return nothing for a missing object or an unserved kind', async () => {
     expect(await client.get('v1', 'ConfigMap', 'absent', 'default')).toBeUndefined();
     expect(await client.get('apps/v1', 'Odd', 'absent', 'default')).toBeUndefined();
     expect(await client.get('odd.example.com/v1', 'Odd', 'absent')).toBeUndefined();
@@ -180,18 +180,18 @@ describe('get and list', () => {
 });
 
 describe('a connection', () => {
-  it('says whether the API is ready', async () => {
+  it('reports whether the API is ready', async () => {
     expect(await client.readyz()).toBe(true);
   });
 
-  it('is refused for those who are not administrators', async () => {
+  it('is forbidden for non-administrators', async () => {
     const stranger = connectKube(await credentials.kubeconfig(server.port, 'guests'));
     const fault = await faultOf(stranger.list('v1', 'Node'));
     await stranger.close();
     expect(fault).toMatchObject({ code: 'kube/forbidden', kind: 'operator' });
   });
 
-  it('is refused for a certificate of another cluster, and does not trust the server of one', async () => {
+  it('rejects client and server certificates of another cluster', async () => {
     const other = await createKubeCredentials();
     const foreign = connectKube(await other.kubeconfig(server.port));
     const fault = await faultOf(foreign.readyz());
@@ -200,7 +200,7 @@ describe('a connection', () => {
     expect(fault.message).toMatch(/certificate/);
   });
 
-  it('waits for a server that is not there', async () => {
+  it('treats an unreachable server as transient', async () => {
     const gone = await silentServer();
     await gone.close();
     const nobody = connectKube(await credentials.kubeconfig(gone.port));
@@ -210,17 +210,17 @@ describe('a connection', () => {
     expect(fault.message).toContain('ECONNREFUSED');
   });
 
-  it('takes an answer that is no JSON for somebody else’s, and waits', async () => {
+  it('treats a non-JSON response as transient', async () => {
     const page = await loginPage();
     const there = connectKube(await credentials.kubeconfig(page.port));
     const fault = await faultOf(there.list('v1', 'Node'));
     expect(fault).toMatchObject({ code: 'kube/unreachable', kind: 'environment' });
-    expect(fault.message).toContain('no JSON');
+    expect(fault.message).toContain('not JSON');
     await there.close();
     page.close();
   });
 
-  it('gives what the program behind a Service says to a POST, also its refusal, and waits while there is no program', async () => {
+  it('returns the response of a Service to a POST, including errors, and waits for a backend', async () => {
     const service = { name: 'program', namespace: 'default', port: 80, path: '/v1/things' };
     const post = () => client.sendToService(service, { body: { size: 1 }, deadline: seconds(5) });
     expect(await faultOf(post())).toMatchObject({ code: 'kube/unavailable', kind: 'environment' });
@@ -234,7 +234,7 @@ describe('a connection', () => {
     expect(await post()).toEqual({ isAccepted: false, answer: [{ message: 'there is one' }] });
   });
 
-  it('ends at once when its signal does', async () => {
+  it('stops immediately when its signal aborts', async () => {
     const silent = await silentServer();
     const waiting = connectKube(await credentials.kubeconfig(silent.port));
     const stop = new AbortController();
@@ -242,7 +242,7 @@ describe('a connection', () => {
     const fault = await faultOf(waiting.readyz(stop.signal));
     await waiting.close();
     await silent.close();
-    expect(fault.message).toContain('given up');
+    expect(fault.message).toContain('cancelled');
   });
 
   it.each([
@@ -253,11 +253,11 @@ describe('a connection', () => {
       'apiVersion: v1\nkind: Config\nclusters: []\nusers: []\ncontexts: []\ncurrent-context: a',
       'no cluster',
     ],
-  ])('asks nothing by a kubeconfig with %s', async (_, text, why) => {
+  ])('sends no request with a kubeconfig that has %s', async (_, text, why) => {
     await expect(connectKube(text).readyz()).rejects.toThrow(why);
   });
 
-  it('never shows the key of a kubeconfig that cannot be read', async () => {
+  it('never shows the key of an invalid kubeconfig', async () => {
     const fault = await faultOf(connectKube('users: [{name: a, user: {client-key-data: c2VjcmV0, : ]}').readyz());
     expect(JSON.stringify(fault, Object.getOwnPropertyNames(fault))).not.toContain('c2VjcmV0');
     expect(fault.cause).toBeUndefined();

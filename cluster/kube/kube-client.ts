@@ -7,25 +7,25 @@ import type { PodCommand } from './wire/exec-in-pod.ts';
 import { ownersIn } from './wire/kube-faults.ts';
 import { isSuccess, type KubeTransport, openTransport } from './wire/kube-transport.ts';
 
-/** Owner of every field that Rackwright applies. */
+/** The field manager of everything that Rackwright applies. */
 export const fieldManager = 'rackwright';
 
 export const isAppliedByUs = (object: KubeObject): boolean =>
   digList(object, 'metadata', 'managedFields').some((one) => dig(one, 'manager') === fieldManager);
 
 /**
- * Asks and changes one cluster. Every request ends within 10 s; faults: `kube/unreachable`, `kube/unavailable` and
- * `kube/not-found` (waiting may help), `kube/forbidden`, `kube/rejected` and `kube/conflict` (the operator must act).
+ * A client for one cluster. Requests time out after 10 s. Transient faults: `kube/unreachable`, `kube/unavailable`,
+ * `kube/not-found`. Faults that need the operator: `kube/forbidden`, `kube/rejected`, `kube/conflict`.
  */
 export interface KubeClient {
   /**
-   * Server-side apply: the fields given become ours and have these values, fields that we gave before and give no
-   * more go away, all others stay. Never by force: `kube/conflict` names who owns a field. Gives the object as it is now.
+   * Server-side apply: sets and owns the given fields, removes fields that were applied before and are now omitted, and
+   * leaves all others. Never forces; `kube/conflict` names the owner of a field. Returns the resulting object.
    */
   apply(object: KubeObject, signal?: AbortSignal): Promise<KubeObject>;
   /**
-   * Server-side apply in the name of another manager, whose fields these are. Where it would take fields from others it changes nothing and
-   * gives who they are, unless it `isForced`. A dry run changes nothing ever.
+   * Server-side apply as another field manager. On a conflict it changes nothing and returns the owners, unless
+   * `isForced` is set. A dry run never changes anything.
    */
   applyFor(
     manager: string,
@@ -34,11 +34,11 @@ export interface KubeClient {
     signal?: AbortSignal,
   ): Promise<{ readonly object: KubeObject } | { readonly owners: readonly string[] }>;
   /**
-   * For lists that several write: the fields given get these values, whole (RFC 7396). With `metadata.resourceVersion` only if nobody
-   * has changed the object since, else `kube/unavailable`.
+   * JSON merge patch (RFC 7396), for lists with several writers: replaces the given fields entirely. With
+   * `metadata.resourceVersion` it throws `kube/unavailable` if the object has changed since.
    */
   change(object: KubeObject, signal?: AbortSignal): Promise<void>;
-  /** `undefined` when there is no such object, or no such kind yet. */
+  /** Returns `undefined` if the object does not exist or its kind is not served yet. */
   get(
     apiVersion: string,
     kind: string,
@@ -46,26 +46,29 @@ export interface KubeClient {
     namespace?: string,
     signal?: AbortSignal,
   ): Promise<KubeObject | undefined>;
-  /** All objects of a kind; of one namespace when it is given. Empty when the kind is not served yet. */
+  /** Lists all objects of a kind, optionally in one namespace. Empty if the kind is not served yet. */
   list(apiVersion: string, kind: string, namespace?: string, signal?: AbortSignal): Promise<readonly KubeObject[]>;
-  /** The pods of one node, of all namespaces. */
+  /** Lists the pods on one node, in all namespaces. */
   podsOn(node: string, signal?: AbortSignal): Promise<readonly KubeObject[]>;
-  /** Resolves too when there is no such object. What is to end first (finalizers) may go on after that. */
+  /** Also resolves if the object does not exist. Finalizers may still be running afterwards. */
   delete(apiVersion: string, kind: string, name: string, namespace?: string, signal?: AbortSignal): Promise<void>;
   /**
-   * Asks a pod to go, as far as disruption budgets let it: `kube/unavailable` while they do not. Resolves too when there
-   * is no such pod; it is gone when it is not listed any more.
+   * Evicts a pod. Throws `kube/unavailable` while a PodDisruptionBudget forbids it. Also resolves if the pod does not
+   * exist; it is gone only once it is no longer listed.
    */
   evict(pod: string, namespace: string, signal?: AbortSignal): Promise<void>;
-  /** All that the one container of a pod has printed. */
+  /** Reads the full log of a single-container pod. */
   readLog(pod: string, namespace: string, signal?: AbortSignal): Promise<string>;
-  /** What a program prints in a container that runs; `kube/unreachable` unless it ends well within its `deadline`. */
+  /**
+   * Runs a command in a container and returns its output. Throws `kube/unreachable` unless it succeeds within its
+   * `deadline`.
+   */
   exec(command: PodCommand, signal?: AbortSignal): Promise<string>;
-  /** What a Service answers over HTTP to a GET of this path: the API server asks it for us. */
+  /** Sends a GET to a Service through the API server proxy. */
   askService(service: ServicePath, signal?: AbortSignal): Promise<unknown>;
   /**
-   * What a Service answers to a POST, or another `method`, of `body` as JSON, also when it refuses: only it can say why. A fault means that the API server
-   * could not ask it, or that nobody answered within `deadline`.
+   * Sends `body` as JSON to a Service, by POST unless `method` is set. Also returns error responses, because only the
+   * Service can explain them. A fault means that the API server could not reach it or that `deadline` passed.
    */
   sendToService(
     service: ServicePath,
@@ -76,15 +79,15 @@ export interface KubeClient {
     },
     signal?: AbortSignal,
   ): Promise<{ readonly isAccepted: boolean; readonly answer: unknown }>;
-  /** Whether the API server says of itself that it is ready; throws only when it does not answer or lets us not ask. */
+  /** Whether the API server reports ready. Throws only if it is unreachable or the request is not authorized. */
   readyz(signal?: AbortSignal): Promise<boolean>;
-  /** The release of the API server that answers, such as `v1.34.1`. */
+  /** The version of the responding API server, such as `v1.34.1`. */
   version(signal?: AbortSignal): Promise<string>;
-  /** What the API server that answers counts of itself, in the text form of Prometheus. */
+  /** The metrics of the responding API server, in Prometheus text format. */
   metrics(signal?: AbortSignal): Promise<string>;
-  /** The versions that a group is served in, such as `batch/v1`; none for a group that is not there. */
+  /** The served versions of a group, such as `batch/v1`. Empty for an unknown group. */
   versionsOf(group: string, signal?: AbortSignal): Promise<readonly string[]>;
-  /** All objects of a resource, named as in its path (`cronjobs`); `undefined` when this version does not have it. */
+  /** Lists all objects of a resource by its plural name (`cronjobs`); `undefined` if this version does not serve it. */
   listResource(apiVersion: string, resource: string, signal?: AbortSignal): Promise<readonly KubeObject[] | undefined>;
   close(): Promise<void>;
 }
@@ -95,8 +98,8 @@ interface ApplyWish {
 }
 
 /**
- * A client for the current context of a kubeconfig; the first request reads it and connects. `at`: the address of one API server
- * (`https://10.0.0.11:6443`) that is meant, and no other behind the shared one. Fault `kube/kubeconfig`.
+ * Creates a client for the current context of a kubeconfig, which is parsed on the first request. `at` targets one API
+ * server (`https://10.0.0.11:6443`) instead of the VIP. Fault `kube/kubeconfig`.
  */
 export function connectKube(kubeconfigText: string, at?: string): KubeClient {
   const transport = openTransport(kubeconfigText, at);
@@ -127,7 +130,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
     const request = {
       method: 'PATCH',
       path: `${pathOf(apiVersion, resource, metadata.namespace, metadata.name)}?${query.toString()}`,
-      // JSON is YAML, and every API server since 1.16 takes it as such.
+      // JSON is valid YAML, and every API server since 1.16 accepts it here.
       contentType: 'application/apply-patch+yaml',
       body: JSON.stringify(object),
       what: `apply ${nameOf(object)}`,
@@ -158,7 +161,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
           path: `${pathOf(apiVersion, resource, metadata.namespace, metadata.name)}?fieldManager=${fieldManager}`,
           contentType: 'application/merge-patch+json',
           body: JSON.stringify(object),
-          what: `change ${nameOf(object)}`,
+          what: `patch ${nameOf(object)}`,
         },
         signal,
       );
@@ -182,13 +185,13 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
         const body = await transport.sendForJson({ method: 'GET', path, what: `list ${kind}` }, signal);
         return digList(body, 'items') as readonly KubeObject[];
       });
-      // The items of a list of the API carry neither of the two.
+      // Items in a list response have neither apiVersion nor kind.
       return (items ?? []).map((item) => ({ ...item, apiVersion, kind }));
     },
 
     async podsOn(node, signal) {
       const path = `${pathOf('v1', pods)}?fieldSelector=${encodeURIComponent(`spec.nodeName=${node}`)}`;
-      const body = await transport.sendForJson({ method: 'GET', path, what: `list the pods of ${node}` }, signal);
+      const body = await transport.sendForJson({ method: 'GET', path, what: `list the pods on ${node}` }, signal);
       return (digList(body, 'items') as readonly KubeObject[]).map((item) => ({
         ...item,
         apiVersion: 'v1',
@@ -229,12 +232,12 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
     exec: (command, signal) => transport.exec(command, signal),
 
     askService(service, signal) {
-      const what = `ask Service ${service.namespace}/${service.name}`;
+      const what = `query Service ${service.namespace}/${service.name}`;
       return transport.sendForJson({ method: 'GET', path: proxyTo(service), what }, signal);
     },
 
     async sendToService(service, { method = 'POST', body, deadline }, signal) {
-      const what = `ask Service ${service.namespace}/${service.name}`;
+      const what = `query Service ${service.namespace}/${service.name}`;
       const request = { method, path: proxyTo(service), what, deadline } as const;
       const reply = await transport.exchange(
         body === undefined ? request : { ...request, contentType: 'application/json', body: JSON.stringify(body) },
@@ -245,7 +248,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
 
     async readyz(signal) {
       try {
-        await transport.send({ method: 'GET', path: '/readyz', what: 'answer /readyz' }, signal);
+        await transport.send({ method: 'GET', path: '/readyz', what: 'get /readyz' }, signal);
         return true;
       } catch (thrown) {
         if (thrown instanceof Fault && thrown.code === 'kube/unavailable') return false;
@@ -254,11 +257,11 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
     },
 
     async version(signal) {
-      const answer = await transport.sendForJson({ method: 'GET', path: '/version', what: 'say its version' }, signal);
+      const answer = await transport.sendForJson({ method: 'GET', path: '/version', what: 'get /version' }, signal);
       return String(dig(answer, 'gitVersion'));
     },
 
-    metrics: (signal) => transport.send({ method: 'GET', path: '/metrics', what: 'say what it counts' }, signal),
+    metrics: (signal) => transport.send({ method: 'GET', path: '/metrics', what: 'get /metrics' }, signal),
 
     async versionsOf(group, signal) {
       const request = { method: 'GET', path: `/apis/${group}`, what: `list the versions of ${group}` } as const;
@@ -283,7 +286,7 @@ async function discover(transport: KubeTransport, apiVersion: string, signal?: A
     const request = { method: 'GET', path: rootOf(apiVersion), what: `list the kinds of ${apiVersion}` } as const;
     return transport.sendForJson(request, signal);
   });
-  // `deployments/status` and the like are parts of a resource.
+  // Skip subresources such as `deployments/status`.
   return (digList(found, 'resources') as readonly Resource[]).filter((one) => !String(dig(one, 'name')).includes('/'));
 }
 

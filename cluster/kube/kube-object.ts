@@ -1,4 +1,4 @@
-/** A Kubernetes object as the JSON that the API speaks: what is known of every kind, and the rest as it came. */
+/** A Kubernetes object as JSON. Only the fields common to all kinds are typed. */
 export interface KubeObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -13,12 +13,12 @@ export interface ObjectMeta {
   readonly annotations?: Readonly<Record<string, string>>;
   readonly uid?: string;
   readonly resourceVersion?: string;
-  /** Counts changes of what is wished; a controller writes the one that it has seen to `status.observedGeneration`. */
+  /** Increases with each spec change. A controller writes the last one that it saw to `status.observedGeneration`. */
   readonly generation?: number;
   readonly [field: string]: unknown;
 }
 
-/** How a person names an object: `Deployment flux-system/flux`. */
+/** Formats an object for messages: `Deployment flux-system/flux`. */
 export function nameOf({ kind, metadata }: Pick<KubeObject, 'kind' | 'metadata'>): string {
   return `${kind} ${metadata.namespace === undefined ? '' : `${metadata.namespace}/`}${metadata.name}`;
 }
@@ -33,13 +33,13 @@ export function dig(value: unknown, ...path: readonly string[]): unknown {
   return at;
 }
 
-/** The list at a path; empty when there is none. */
+/** The list at a path; empty if there is none. */
 export function digList(value: unknown, ...path: readonly string[]): readonly unknown[] {
   const found = dig(value, ...path);
   return Array.isArray(found) ? found : [];
 }
 
-/** The text at a path; `undefined` when there is something else. */
+/** The string at a path; `undefined` for any other value. */
 export function digText(value: unknown, ...path: readonly string[]): string | undefined {
   const found = dig(value, ...path);
   return typeof found === 'string' ? found : undefined;

@@ -6,14 +6,14 @@ const of = (kind: string, name = kind): KubeObject => ({ apiVersion: 'v1', kind,
 const kinds = (objects: readonly KubeObject[]) => objects.map((object) => object.kind);
 
 describe('orderForApply', () => {
-  it('puts namespaces and definitions first, and the rest after them', () => {
+  it('puts namespaces and CRDs first', () => {
     const mixed = ['Deployment', 'CustomResourceDefinition', 'ServiceAccount', 'Namespace'].map((kind) => of(kind));
     const { first, rest } = orderForApply(mixed);
     expect(kinds(first)).toEqual(['Namespace', 'CustomResourceDefinition']);
     expect(kinds(rest)).toEqual(['ServiceAccount', 'Deployment']);
   });
 
-  it('puts rights and quota before the pods that need them, and custom objects last', () => {
+  it('puts RBAC and quotas before workloads, and custom resources last', () => {
     const mixed = ['GitRepository', 'Deployment', 'ClusterRoleBinding', 'ClusterRole', 'ResourceQuota'].map((kind) =>
       of(kind),
     );
@@ -22,7 +22,7 @@ describe('orderForApply', () => {
     ]);
   });
 
-  it('keeps the order of objects of one kind and loses none', () => {
+  it('keeps all objects and their order within a kind', () => {
     const { first, rest } = orderForApply([of('Service', 'b'), of('Service', 'a')]);
     expect([...first, ...rest].map((object) => object.metadata.name)).toEqual(['b', 'a']);
   });

@@ -1,14 +1,14 @@
 import type { KubeObject } from './kube-object.ts';
 
 export interface ApplyOrder {
-  /** Namespaces and CustomResourceDefinitions: to be there, and the definitions Established, before the rest. */
+  /** Namespaces and CRDs. They must exist, and the CRDs be Established, before the rest is applied. */
   readonly first: readonly KubeObject[];
   readonly rest: readonly KubeObject[];
 }
 
 /**
- * What others need comes first: a namespace before what is in it, a definition before its objects, an account and its
- * rights before the pods that use them. Objects of equal rank keep the order in which they came.
+ * Sorts objects so that dependencies come first: namespaces before their contents, CRDs before custom resources,
+ * ServiceAccounts and RBAC before pods. The sort is stable.
  */
 export function orderForApply(objects: readonly KubeObject[]): ApplyOrder {
   const first = objects.filter((object) => firstKinds.includes(object.kind));
@@ -17,7 +17,7 @@ export function orderForApply(objects: readonly KubeObject[]): ApplyOrder {
 }
 
 const firstKinds = ['Namespace', 'CustomResourceDefinition'];
-/** Kinds that are named here come in this order, all others after them. */
+/** These kinds come in this order, followed by all others. */
 const restKinds = [
   'PriorityClass',
   'ResourceQuota',

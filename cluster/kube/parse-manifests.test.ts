@@ -16,12 +16,12 @@ const faultOf = (text: string): Fault => {
 const configMap = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
 
 describe('parseManifests', () => {
-  it('gives the objects of all documents in their order and skips empty ones', () => {
+  it('returns the objects of all documents in order and skips empty ones', () => {
     const text = `# head\n---\n${configMap('a')}---\n---\n# only a comment\n---\n${configMap('b')}`;
     expect(parseManifests(text, 'f').map((object) => object.metadata.name)).toEqual(['a', 'b']);
   });
 
-  it('gives the items of a List', () => {
+  it('returns the items of a List', () => {
     const list = JSON.stringify({
       apiVersion: 'v1',
       kind: 'List',
@@ -30,7 +30,7 @@ describe('parseManifests', () => {
     expect(parseManifests(list, 'f')).toEqual([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }]);
   });
 
-  it('gives nothing for an empty file', () => {
+  it('returns nothing for an empty file', () => {
     expect(parseManifests('', 'f')).toEqual([]);
   });
 
@@ -41,9 +41,9 @@ describe('parseManifests', () => {
     ['apiVersion: v1\nmetadata: {name: a}', 'has no kind'],
     ['apiVersion: v1\nkind: ConfigMap', '(ConfigMap) has no metadata.name'],
     ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: 7}', '(ConfigMap) has no metadata.name'],
-    ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: []}', 'namespace that is not a text'],
+    ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: []}', 'namespace that is not a string'],
     ['a: [', 'is not YAML'],
-  ])('refuses %j and says where', (document, why) => {
+  ])('refuses %j and reports the position', (document, why) => {
     const fault = faultOf(`${configMap('a')}---\n${document}\n`);
     expect(fault.code).toBe('kube/not-a-manifest');
     expect(fault.message).toContain('install.yaml, document 2');
@@ -51,7 +51,7 @@ describe('parseManifests', () => {
     expect(fault.places[0]?.line).toBeGreaterThanOrEqual(6);
   });
 
-  it('gives objects or its fault for any text', () => {
+  it('returns objects or its own fault for any text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (text) => {
         try {

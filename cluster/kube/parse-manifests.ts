@@ -7,21 +7,21 @@ const notAManifest = defineFault<{ file: string; document: number; why: string }
   kind: 'operator',
   exitCode: 4,
   title: ({ file, document, why }) => `${file}, document ${document}: ${why}`,
-  state: () => 'Nothing of the file was applied.',
-  remedy: ({ file }) => `Put a file of Kubernetes objects at ${file}, such as the release manifest of the project.`,
+  state: () => 'Nothing from the file was applied.',
+  remedy: ({ file }) => `Put a file of Kubernetes objects at ${file}, such as the project's release manifest.`,
 });
 
 /**
- * The Kubernetes objects of a multi-document YAML text, in its order; empty documents are skipped and a `List` gives
- * its items. Fault `kube/not-a-manifest` with the document, and where in the file it begins.
+ * Parses multi-document YAML into Kubernetes objects, in order. Skips empty documents and expands a `List`. The fault
+ * `kube/not-a-manifest` gives the document and its position.
  */
 export function parseManifests(text: string, file: string): readonly KubeObject[] {
   return readPlainly(text) ?? readWithPlaces(text, file);
 }
 
 /**
- * The objects without their places, for which the other reader takes three times as long. `undefined` when one is wrong, or when the text
- * has what the two could take for different things: a directive, an alias, a tag of its own.
+ * The fast path: three times as fast, but without positions. Returns `undefined` if an object is invalid, or if the
+ * text has something that the two parsers could read differently: a directive, an alias or a custom tag.
  */
 function readPlainly(text: string): readonly KubeObject[] | undefined {
   if (/^%/m.test(text)) return undefined;
@@ -46,7 +46,7 @@ function readWithPlaces(text: string, file: string): readonly KubeObject[] {
     try {
       value = document.toJS();
     } catch {
-      throw refuse('has aliases that lead nowhere, or too many of them');
+      throw refuse('has unresolved aliases, or too many aliases');
     }
     if (value === null) return;
     for (const item of itemsOf(value)) {
@@ -65,7 +65,7 @@ function itemsOf(value: unknown): readonly unknown[] {
   return [value];
 }
 
-/** The sentence that says why this is not an object that could be applied; `undefined` when it is one. */
+/** Explains why a value is not an object that can be applied; `undefined` if it is one. */
 function whatIsMissing(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'is not a Kubernetes object';
   const { apiVersion, kind, metadata } = value as Record<string, unknown>;
@@ -75,7 +75,7 @@ function whatIsMissing(value: unknown): string | undefined {
     return `(${kind}) has no metadata.name`;
   if (typeof metadata.name !== 'string' || metadata.name === '') return `(${kind}) has no metadata.name`;
   if ('namespace' in metadata && typeof metadata.namespace !== 'string') {
-    return `(${kind} ${metadata.name}) has a metadata.namespace that is not a text`;
+    return `(${kind} ${metadata.name}) has a metadata.namespace that is not a string`;
   }
   return undefined;
 }

@@ -1,8 +1,8 @@
 import { dig, digList, digText, type KubeObject } from './kube-object.ts';
 
 /**
- * What a static pod runs, by the Pod that its kubelet shows for it. A changed image makes another Pod, whose status begins anew: what this
- * one says of being ready is never left over from the old one.
+ * Reads the image and readiness of a static pod from its mirror pod. An image change creates a new mirror pod with a
+ * fresh status, so the readiness is never left over from the old image.
  */
 export function podState(pod: KubeObject): { readonly image: string; readonly problem?: string } {
   const image = digText(digList(pod, 'spec', 'containers')[0], 'image') ?? '';
@@ -15,5 +15,5 @@ export function podState(pod: KubeObject): { readonly image: string; readonly pr
   return { image, problem: why.length === 0 ? 'is not ready' : `is not ready: ${why.join(': ')}` };
 }
 
-/** The release of the kubelet that speaks for a Node now, such as `v1.34.1`. */
+/** The kubelet version that a Node currently reports, such as `v1.34.1`. */
 export const kubeletVersion = (node: KubeObject): string => digText(node, 'status', 'nodeInfo', 'kubeletVersion') ?? '';

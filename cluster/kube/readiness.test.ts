@@ -25,7 +25,7 @@ const says = (type: string, status: string, reason = 'Because', message = 'of th
 });
 
 describe('isEstablished', () => {
-  it('asks for both the names and the kind', () => {
+  it('requires both NamesAccepted and Established', () => {
     const crd = (...conditions: object[]) => object('CustomResourceDefinition', { conditions });
     expect(isEstablished(crd(says('NamesAccepted', 'True'), says('Established', 'True')))).toBe(true);
     expect(isEstablished(crd(says('NamesAccepted', 'True'), says('Established', 'False')))).toBe(false);
@@ -38,7 +38,7 @@ describe('readiness', () => {
   const flux = (observedGeneration: number | undefined, ...conditions: object[]) =>
     object('Kustomization', { observedGeneration, conditions });
 
-  it('is ready when Ready is true for the generation that is wished', () => {
+  it('is ready when Ready is true for the current generation', () => {
     expect(readiness(flux(2, says('Ready', 'True')))).toEqual({ kind: 'ready' });
   });
 
@@ -47,14 +47,14 @@ describe('readiness', () => {
     expect(readiness(flux(-1))).toMatchObject({ kind: 'waiting' });
   });
 
-  it('waits for an object that nobody has written a status to', () => {
+  it('waits for an object without a status', () => {
     expect(readiness(object('Kustomization', {}))).toEqual({
       kind: 'waiting',
-      reason: 'Kustomization here/it: its controller has not seen it yet',
+      reason: 'Kustomization here/it: not observed by its controller yet',
     });
   });
 
-  it('gives the words of the controller while it waits', () => {
+  it('reports the message of the controller while waiting', () => {
     expect(
       readiness(flux(2, says('Ready', 'False', 'ArtifactFailed', 'no artifact'), says('Reconciling', 'True'))),
     ).toEqual({
@@ -63,24 +63,24 @@ describe('readiness', () => {
     });
   });
 
-  it('waits while something newer is on its way, also when the older is ready', () => {
+  it('waits while Reconciling, even if the previous revision is Ready', () => {
     expect(readiness(flux(2, says('Ready', 'True'), says('Reconciling', 'True')))).toMatchObject({ kind: 'waiting' });
   });
 
-  describe('as the controllers of Flux write it, condition by condition with its generation', () => {
+  describe('with a generation per condition, as Flux controllers write it', () => {
     const own = (one: object, observedGeneration = 2) => ({ ...one, observedGeneration });
     const failed = own(says('Ready', 'False', 'GitOperationFailed', 'repository not found'));
     const retrying = own(says('Reconciling', 'True', 'ProgressingWithRetry', 'building artifact'));
     const reasonOf = (seen: number | undefined, ...conditions: object[]) => readiness(flux(seen, ...conditions));
 
-    it('gives the words of a generation that fails and was never called seen', () => {
+    it('reports a failing generation that was never marked as observed', () => {
       expect(reasonOf(-1, retrying, failed)).toEqual({
         kind: 'waiting',
         reason: 'Kustomization here/it: GitOperationFailed: repository not found',
       });
     });
 
-    it('keeps to what failed while it is tried again, and else tells what goes on', () => {
+    it('reports the last failure during a retry, and otherwise the progress', () => {
       const trying = own(says('Ready', 'Unknown', 'Progressing', 'building artifact'));
       const fetch = own(says('FetchFailed', 'True', 'GitOperationFailed', 'repository not found'));
       const building = own(says('Reconciling', 'True', 'Progressing', 'building manifests'));
@@ -90,16 +90,16 @@ describe('readiness', () => {
       expect(reasonOf(-1, building, trying)).toMatchObject({ reason: expect.stringMatching(/manifests$/) as string });
     });
 
-    it('does not give the words of an older generation for this one', () => {
+    it('ignores the message of an older generation', () => {
       for (const conditions of [[own(failed, 1)], [own(says('Ready', 'True'), 1)], [own(says('Ready', 'True'))]]) {
         expect(reasonOf(1, ...conditions)).toEqual({
           kind: 'waiting',
-          reason: 'Kustomization here/it: its controller has not seen it yet',
+          reason: 'Kustomization here/it: not observed by its controller yet',
         });
       }
     });
 
-    it('stops at a Stalled of this generation although it was never called seen', () => {
+    it('is stalled for the current generation even if that was never marked as observed', () => {
       const stalled = own(says('Stalled', 'True', 'AccessDenied', 'no'));
       expect(reasonOf(-1, failed, stalled)).toEqual({
         kind: 'stalled',
@@ -108,7 +108,7 @@ describe('readiness', () => {
       expect(reasonOf(1, own(stalled, 1))).toMatchObject({ kind: 'waiting' });
     });
 
-    it('does not take a suspended one for ready, though its controller calls it seen and ready', () => {
+    it('is not ready while suspended, even if observed and Ready', () => {
       const is = object(
         'Kustomization',
         { observedGeneration: 2, conditions: [own(says('Ready', 'True'), 1)] },
@@ -118,12 +118,12 @@ describe('readiness', () => {
     });
   });
 
-  it('stops at Stalled and shows its message', () => {
+  it('reports Stalled with its message', () => {
     const stalled = flux(2, says('Ready', 'False'), says('Stalled', 'True', 'InvalidPath', 'no such path'));
     expect(readiness(stalled)).toEqual({ kind: 'stalled', reason: 'Kustomization here/it: InvalidPath: no such path' });
   });
 
-  it('does not stop at a Stalled of an older generation: the change may have mended it', () => {
+  it('ignores Stalled from an older generation', () => {
     expect(readiness(flux(1, says('Stalled', 'True')))).toMatchObject({ kind: 'waiting' });
   });
 });
@@ -133,7 +133,7 @@ describe('deploymentReadiness', () => {
   const full = { observedGeneration: 2, replicas: 1, updatedReplicas: 1, availableReplicas: 1 };
   const conditions = [says('Available', 'True'), says('Progressing', 'True')];
 
-  it('is available when every replica is of the newest template and available', () => {
+  it('is available when every replica is updated and available', () => {
     expect(deploymentReadiness(deployment({ ...full, conditions }))).toEqual({ kind: 'ready' });
   });
 
@@ -142,12 +142,12 @@ describe('deploymentReadiness', () => {
     ['a replica that is not available', { ...full, availableReplicas: 0, conditions }],
     ['a replica of an older template', { ...full, replicas: 2, conditions }],
     ['no condition', { ...full, conditions: [] }],
-    ['nothing at all', {}],
-  ])('is not with %s', (_, status) => {
+    ['an empty status', {}],
+  ])('is not available with %s', (_, status) => {
     expect(deploymentReadiness(deployment(status))).toMatchObject({ kind: 'waiting' });
   });
 
-  it('says why pods are not even made', () => {
+  it('reports why pods cannot be created', () => {
     const failed = says('ReplicaFailure', 'True', 'FailedCreate', 'violates PodSecurity');
     expect(deploymentReadiness(deployment({ ...full, replicas: 0, conditions: [failed] }))).toEqual({
       kind: 'waiting',
@@ -157,7 +157,7 @@ describe('deploymentReadiness', () => {
 });
 
 describe('nodeReadiness', () => {
-  it('gives the words of the kubelet', () => {
+  it('reports the message of the kubelet', () => {
     const message = 'container runtime network not ready: cni plugin not initialized';
     expect(nodeReadiness(object('Node', { conditions: [says('Ready', 'False', 'KubeletNotReady', message)] }))).toEqual(
       {
@@ -175,14 +175,14 @@ describe('nodeReadiness', () => {
 describe('daemonSetReadiness', () => {
   const full = { observedGeneration: 2, desiredNumberScheduled: 3, updatedNumberScheduled: 3, numberAvailable: 3 };
 
-  it('is ready with a pod of the newest template on each node, also when that is on none', () => {
+  it('is ready when every scheduled pod is updated, including when there are none', () => {
     expect(daemonSetReadiness(object('DaemonSet', full))).toEqual({ kind: 'ready' });
     expect(daemonSetReadiness(object('DaemonSet', { observedGeneration: 2 }))).toEqual({ kind: 'ready' });
   });
 
   it.each([
-    ['an older generation', { ...full, observedGeneration: 1 }, /has not seen it yet/],
-    ['no status', {}, /has not seen it yet/],
+    ['an older generation', { ...full, observedGeneration: 1 }, /not observed by its controller yet/],
+    ['no status', {}, /not observed by its controller yet/],
     ['a pod that is not available', { ...full, numberAvailable: 2 }, /here\/it: 2 of 3 pods available, 3 up to date/],
     ['a pod of an older template', { ...full, updatedNumberScheduled: 1 }, /3 of 3 pods available, 1 up to date/],
   ])('waits with %s', (_, status, reason) => {
@@ -200,12 +200,12 @@ describe('a node', () => {
     { type: 'InternalIP', address: 'fd00::11' },
   ];
 
-  it('tells the addresses by which the cluster reaches it', () => {
+  it('lists its internal addresses', () => {
     expect(internalAddresses(object('Node', { addresses }))).toEqual(['10.0.0.11', 'fd00::11']);
     expect(internalAddresses(object('Node', {}))).toEqual([]);
   });
 
-  it('takes pods when it is Ready and nobody has cordoned it', () => {
+  it('is schedulable when Ready and not cordoned', () => {
     const ready = { conditions: [says('Ready', 'True')] };
     expect(isSchedulable(object('Node', ready))).toBe(true);
     expect(isSchedulable(object('Node', ready, { spec: { unschedulable: true } }))).toBe(false);

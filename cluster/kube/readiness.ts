@@ -1,6 +1,9 @@
 import { dig, digList, digText, type KubeObject, nameOf } from './kube-object.ts';
 
-/** What an object says of itself. `stalled`: its controller has given up until somebody changes the object. */
+/**
+ * The readiness that an object reports. `stalled` means that its controller has stopped retrying until the object
+ * changes.
+ */
 export type Readiness =
   | { readonly kind: 'ready' }
   | { readonly kind: 'waiting'; readonly reason: string }
@@ -12,21 +15,20 @@ const waiting = (object: KubeObject, why: string): Readiness => ({
   reason: `${nameOf(object)}: ${why}`,
 });
 
-/** A CustomResourceDefinition whose kind the API serves and whose names nobody else has. */
+/** Whether a CRD is served and its names do not conflict. */
 export function isEstablished(crd: KubeObject): boolean {
   return isTrue(crd, 'Established') && isTrue(crd, 'NamesAccepted');
 }
 
 /**
- * A source, Kustomization or HelmRelease of Flux. Ready=True counts only for the generation that the controller has
- * seen; Stalled=True means that it will not try again by itself. The controllers call a generation seen when it has
- * succeeded or stalled; what they say of one that fails carries its number in the condition alone. A suspended object is
- * never ready: its controller calls each generation of it seen and does nothing for it (source-controller and
- * kustomize-controller 1.9, `Reconcile`).
+ * Evaluates a Flux source, Kustomization or HelmRelease. Ready=True counts only for the current generation;
+ * Stalled=True means that the controller will not retry. Controllers set `status.observedGeneration` only after success
+ * or a stall, so a failing generation appears only in the conditions. A suspended object is never ready: its controller
+ * marks each generation as observed without acting on it (source-controller and kustomize-controller 1.9, `Reconcile`).
  */
 export function readiness(object: KubeObject): Readiness {
   if (dig(object, 'spec', 'suspend') === true) {
-    return waiting(object, 'it is suspended, and nothing happens before somebody resumes it');
+    return waiting(object, 'suspended; it is not reconciled until it is resumed');
   }
   const of = (type: string) => {
     const found = condition(object, type);
@@ -34,18 +36,18 @@ export function readiness(object: KubeObject): Readiness {
   };
   const has = (type: string) => digText(of(type), 'status') === 'True';
   if (has('Stalled')) return { kind: 'stalled', reason: `${nameOf(object)}: ${says(of('Stalled'))}` };
-  // One that is both Ready and Reconciling is on its way to something newer than what it says it is ready for.
+  // With both Ready and Reconciling set, Ready refers to an older state.
   if (isCurrent(object) && has('Ready') && !has('Reconciling')) return ready;
-  // While a source is tried again, Ready is Unknown, and how the last time failed is what matters.
+  // During a retry Ready is Unknown, and the last failure is the useful message.
   const isFailed = digText(of('Ready'), 'status') === 'False';
   const telling = isFailed ? 'Ready' : (['FetchFailed', 'Reconciling'].find(has) ?? 'Ready');
   const said = telling === 'Ready' && has('Ready') ? undefined : of(telling);
-  return waiting(object, said === undefined ? 'its controller has not seen it yet' : says(said));
+  return waiting(object, said === undefined ? 'not observed by its controller yet' : says(said));
 }
 
-/** A Deployment that has what it wishes: every replica of the newest template, available (kstatus rules). */
+/** A Deployment is ready when every replica is updated and available (kstatus rules). */
 export function deploymentReadiness(deployment: KubeObject): Readiness {
-  if (!isCurrent(deployment)) return waiting(deployment, 'its controller has not seen it yet');
+  if (!isCurrent(deployment)) return waiting(deployment, 'not observed by its controller yet');
   const failed = condition(deployment, 'ReplicaFailure');
   if (digText(failed, 'status') === 'True') return waiting(deployment, says(failed));
   const wished = numberAt(deployment, 'spec', 'replicas') ?? 1;
@@ -59,13 +61,13 @@ export function deploymentReadiness(deployment: KubeObject): Readiness {
   return waiting(deployment, progress);
 }
 
-/** A DaemonSet that has a pod of the newest template, available, on each node that is to have one (kstatus rules). */
+/** A DaemonSet is ready when each of its nodes has an updated, available pod (kstatus rules). */
 export function daemonSetReadiness(daemonSet: KubeObject): Readiness {
   const of = (name: string) => numberAt(daemonSet, 'status', name) ?? 0;
-  // It has no conditions; what its controller has not seen yet counts nothing.
+  // A DaemonSet has no conditions, and its counts are meaningless until the generation is observed.
   const seen = numberAt(daemonSet, 'status', 'observedGeneration');
   if (seen === undefined || seen < (daemonSet.metadata.generation ?? 0)) {
-    return waiting(daemonSet, 'its controller has not seen it yet');
+    return waiting(daemonSet, 'not observed by its controller yet');
   }
   const wished = of('desiredNumberScheduled');
   if (of('updatedNumberScheduled') >= wished && of('numberAvailable') >= wished) return ready;
@@ -75,22 +77,22 @@ export function daemonSetReadiness(daemonSet: KubeObject): Readiness {
   );
 }
 
-/** A Node whose kubelet says that it can run pods; without a pod network it says why not. */
+/** Evaluates the Ready condition of a Node. Without a CNI, the kubelet's message explains why it is NotReady. */
 export function nodeReadiness(node: KubeObject): Readiness {
   if (isTrue(node, 'Ready')) return ready;
   return waiting(node, says(condition(node, 'Ready')));
 }
 
-/** The addresses by which the cluster reaches the node. */
+/** The InternalIP addresses of a Node. */
 export const internalAddresses = (node: KubeObject): readonly string[] =>
   digList(node, 'status', 'addresses').flatMap((one) =>
     dig(one, 'type') === 'InternalIP' ? [digText(one, 'address') ?? ''] : [],
   );
 
-/** Somebody has said that no pods are to be sent to it. */
+/** Whether the Node is marked unschedulable. */
 export const isCordoned = (node: KubeObject): boolean => dig(node, 'spec', 'unschedulable') === true;
 
-/** Whether pods may be sent to it, so far as it is not full. */
+/** Whether the Node is Ready and not cordoned. Free capacity is not considered. */
 export const isSchedulable = (node: KubeObject): boolean => !isCordoned(node) && nodeReadiness(node).kind === 'ready';
 
 function condition(object: KubeObject, type: string): unknown {
@@ -99,13 +101,15 @@ function condition(object: KubeObject, type: string): unknown {
 
 const isTrue = (object: KubeObject, type: string) => digText(condition(object, type), 'status') === 'True';
 
-/** Of the generation that is wished: by the condition's own record, or else by that of the whole status. */
+/** Whether a condition is for the current generation, by its own observedGeneration or else that of the status. */
 function isOfThisGeneration(object: KubeObject, one: unknown): boolean {
   const of = numberAt(one, 'observedGeneration');
   return of === undefined ? isCurrent(object) : of === object.metadata.generation;
 }
 
-/** Objects without a generation, or without a record of the one seen, cannot be behind it. */
+/**
+ * Whether the status is current. An object with conditions but no generation or observedGeneration counts as current.
+ */
 function isCurrent(object: KubeObject): boolean {
   const seen = numberAt(object, 'status', 'observedGeneration');
   if (dig(object, 'status', 'conditions') === undefined) return false;
@@ -121,5 +125,5 @@ function says(one: unknown): string {
   const reason = digText(one, 'reason');
   const message = digText(one, 'message')?.trim();
   const words = [reason, message].filter((word) => word !== undefined && word !== '');
-  return words.length === 0 ? 'nothing is known of it yet' : words.join(': ');
+  return words.length === 0 ? 'no status reported yet' : words.join(': ');
 }

@@ -1,18 +1,18 @@
-/** A kind of objects as the API server serves it. */
+/** An API resource from discovery. */
 export interface Resource {
   readonly kind: string;
-  /** The plural of the path: `deployments`. */
+  /** The plural name used in paths: `deployments`. */
   readonly name: string;
   readonly namespaced: boolean;
 }
 
-/** An unknown kind is asked for all the same: the 404 of the API is then the fault that says so. */
+/** Guesses the resource of an unknown kind, so that the request is sent and the API's 404 becomes the fault. */
 export const unknownResource = (kind: string): Resource => ({ kind, name: `${kind.toLowerCase()}s`, namespaced: true });
 
-/** Where all objects of a version are served, such as `apps/v1`. */
+/** The root path of an API version such as `apps/v1`. */
 export const rootOf = (apiVersion: string) => `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}`;
 
-/** Of one object, or of all when it has no name. */
+/** The path of one object, or of the collection if there is no name. */
 export function pathOf(apiVersion: string, resource: Resource, namespace?: string, name?: string): string {
   const parts = [rootOf(apiVersion)];
   const where = namespace ?? (name === undefined ? undefined : 'default');

@@ -8,7 +8,7 @@ const pod: KubeObject = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'look
 const ended = { phase: 'Succeeded', containerStatuses: [{ state: { terminated: { exitCode: 0 } } }] };
 const running = { phase: 'Running', containerStatuses: [{ state: { running: {} } }] };
 
-/** A node on which a pod goes through these states, one with each look; `before` was made by somebody else. */
+/** A node on which a pod passes through these states, one per poll. `before` is a pod from an earlier run. */
 function node(states: readonly object[], before: readonly object[] = []) {
   const told: string[] = [];
   let there = before.length === 0 ? undefined : { uid: 'old', left: [...before] };
@@ -33,21 +33,25 @@ function node(states: readonly object[], before: readonly object[] = []) {
 }
 
 describe('runPod', () => {
-  it('gives what the program printed, and leaves nothing behind', async () => {
+  it('returns the output and deletes the pod', async () => {
     const { run, told } = node([{ phase: 'Pending' }, running, ended]);
     expect([await run(), told]).toEqual([{ isGood: true, printed: 'said by new' }, ['made', 'deleted new']]);
   });
 
-  it('lets one that a killed run has left come to its end before it makes its own', async () => {
+  it('lets the pod of a killed run finish before creating its own', async () => {
     const { run, told } = node([ended], [running, running, ended]);
     expect(await run()).toMatchObject({ printed: 'said by new' });
     expect(told).toEqual(['deleted old', 'made', 'deleted new']);
   });
 
   it.each([
-    ['whose image cannot be had', { state: { waiting: { reason: 'ImagePullBackOff', message: 'no such tag' } } }, {}],
-    ['that was thrown out', { state: {} }, { phase: 'Failed', reason: 'Evicted', message: 'no such tag' }],
-  ])('says why of a pod %s, and takes it away', async (_which, container, more) => {
+    [
+      'whose image cannot be pulled',
+      { state: { waiting: { reason: 'ImagePullBackOff', message: 'no such tag' } } },
+      {},
+    ],
+    ['that was evicted', { state: {} }, { phase: 'Failed', reason: 'Evicted', message: 'no such tag' }],
+  ])('reports the reason for a pod %s and deletes it', async (_which, container, more) => {
     const { run, told } = node([{ phase: 'Pending', containerStatuses: [container], ...more }]);
     await expect(run()).rejects.toMatchObject({
       code: 'kube/pod-not-run',
@@ -56,7 +60,7 @@ describe('runPod', () => {
     expect(told.at(-1)).toBe('deleted new');
   });
 
-  it('does not wait for ever for a node that starts nothing, and leaves the pod to it', async () => {
+  it('times out on a pod that never starts and leaves it in place', async () => {
     const { run, told } = node([{ phase: 'Pending' }]);
     await expect(run()).rejects.toMatchObject({ message: expect.stringContaining('Pending for 5m') as string });
     expect(told).toEqual(['made']);

@@ -6,26 +6,27 @@ import { dig, digList, digText, type KubeObject, nameOf } from './kube-object.ts
 
 const notRun = defineFault<{ pod: string; why: string }>('kube/pod-not-run', {
   kind: 'environment',
-  title: ({ pod, why }) => `${pod} has not done its work: ${why}`,
-  state: () => 'What it was to do may be half done; the next run looks at it again.',
-  remedy: () => 'See that its node is Ready and reaches the registry of the image. Then run the same command again.',
+  title: ({ pod, why }) => `${pod} did not complete: ${why}`,
+  state: () => 'Its work may be partly done; the next run checks again.',
+  remedy: () => 'Check that its node is Ready and can reach the image registry. Then run the same command again.',
 });
 
 export interface PodEnd {
-  /** Its program ended with exit code 0. */
+  /** The container exited with code 0. */
   readonly isGood: boolean;
   readonly printed: string;
 }
 
 const lookAgain: Millis = seconds(1);
-/** With the time that a node takes to pull an image. */
+/** Includes the time to pull the image. */
 const startsWithin: Millis = minutes(5);
-/** An earlier one that takes longer is told, and may take hours. */
+/** How long to wait for an earlier pod before reporting it. It may run for hours. */
 const isPatientFor: Millis = seconds(30);
 
 /**
- * Runs a pod of one container to its end, and takes it away. One of the same name is waited for before: it goes on with what somebody
- * has asked for who is gone. How long it may run is its own `activeDeadlineSeconds`. Faults: `kube/pod-not-run`, and those of the Kubernetes API, which leave the pod at work.
+ * Runs a single-container pod to completion and deletes it. First waits for an existing pod of the same name, which is
+ * finishing the work of an earlier run. The pod's `activeDeadlineSeconds` limits its run time. Faults:
+ * `kube/pod-not-run`, and those of the Kubernetes API, which leave the pod running.
  */
 export async function runPod(
   kube: Pick<KubeClient, 'apply' | 'get' | 'delete' | 'readLog'>,
@@ -45,14 +46,13 @@ export async function runPod(
   for (let old = await look(); old !== undefined; old = await look()) {
     const isLeaving = old.metadata['deletionTimestamp'] !== undefined;
     if (!isLeaving && (hasEnded(old) || whyStuck(old) !== undefined)) await remove();
-    else await waitFor(isPatientFor, 'an earlier one has been at work');
+    else await waitFor(isPatientFor, 'an earlier pod has been running');
   }
 
   const { uid } = (await kube.apply(pod, signal)).metadata;
   for (;;) {
     const now = await look();
-    if (now?.metadata.uid !== uid || now === undefined)
-      throw notRun({ pod: nameOf(pod), why: 'somebody has deleted it' });
+    if (now?.metadata.uid !== uid || now === undefined) throw notRun({ pod: nameOf(pod), why: 'it was deleted' });
     const why = whyStuck(now);
     if (why !== undefined) {
       await remove();
@@ -73,14 +73,14 @@ const phaseOf = (pod: KubeObject) => digText(pod, 'status', 'phase');
 
 const hasEnded = (pod: KubeObject) => ['Succeeded', 'Failed'].includes(phaseOf(pod) ?? '');
 
-/** Why its program does not come to run, or was ended from outside; `undefined` while all goes well. */
+/** Explains why the container cannot start or was terminated externally; `undefined` if neither is the case. */
 function whyStuck(pod: KubeObject): string | undefined {
   const [state] = digList(pod, 'status', 'containerStatuses').map((one) => dig(one, 'state'));
   const why = (at: unknown) => [digText(at, 'reason'), digText(at, 'message')].filter(Boolean).join(': ');
-  // The kubelet calls it by these while it tries again and again.
+  // The kubelet reports these reasons while it keeps retrying.
   if (/^Err|^Invalid|BackOff$|Error$/.test(digText(state, 'waiting', 'reason') ?? ''))
     return why(dig(state, 'waiting'));
-  // An eviction, a deadline: the kubelet says why of the pod, and not of its program.
+  // For an eviction or a deadline, the kubelet sets the reason on the pod instead of the container.
   const isEndedFromOutside = digText(pod, 'status', 'reason') !== undefined || dig(state, 'terminated') === undefined;
-  return phaseOf(pod) === 'Failed' && isEndedFromOutside ? why(pod['status']) || 'it was ended' : undefined;
+  return phaseOf(pod) === 'Failed' && isEndedFromOutside ? why(pod['status']) || 'it was terminated' : undefined;
 }

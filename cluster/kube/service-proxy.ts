@@ -3,7 +3,7 @@ import { pathOf, unknownResource } from './resource-path.ts';
 import { faultOfAnswer } from './wire/kube-faults.ts';
 import { isSuccess, type KubeReply } from './wire/kube-transport.ts';
 
-/** A path that the program behind a Service serves over HTTP. */
+/** An HTTP path on a Service. */
 export interface ServicePath {
   readonly name: string;
   readonly namespace: string;
@@ -11,14 +11,14 @@ export interface ServicePath {
   readonly path: string;
 }
 
-/** Where the API server asks a Service for us. */
+/** The API server proxy path for a Service. */
 export function proxyTo({ name, namespace, port, path }: ServicePath): string {
   return `${pathOf('v1', unknownResource('Service'), namespace)}/http:${name}:${port}/proxy${path}`;
 }
 
 /**
- * What the program behind a Service answered. The API server speaks in a `Status` where it could not ask the program, and what is in between
- * in no JSON at all.
+ * Parses the response of a proxied Service. A `Status` comes from the API server, which could not reach the Service; a
+ * non-JSON body comes from an intermediary. Both are thrown as faults.
  */
 export function answerOfProgram({ code, body }: KubeReply, what: string): unknown {
   let answer: unknown;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { compareVolumes } from './compare-volumes.ts';
 
-it('tells volumes that were made and deleted after the backup, and takes no pool or snapshot for one', () => {
+it('reports volumes created or deleted after the backup and ignores pools and snapshots', () => {
   const pool = ['control', 'linstor_my--data-thin', 'linstor_my--data-thin-tpool', 'linstor_my--data-thin_tmeta'];
   const of = (...names: string[]) => [...pool, ...names.map((name) => `linstor_my--data-${name}`)];
   const devices = new Map([
@@ -9,8 +9,8 @@ it('tells volumes that were made and deleted after the backup, and takes no pool
     ['b', of('pvc--new_00000')],
   ]);
   expect(compareVolumes(['pvc-kept', 'pvc-gone'], devices)).toEqual([
-    'pvc-new is on a, b, and not in the backup',
-    'pvc-gone is in the backup, and on no machine',
+    'pvc-new is on a, b but not in the backup',
+    'pvc-gone is in the backup but not on any machine',
   ]);
   expect(compareVolumes(['pvc-kept', 'pvc-new'], devices)).toEqual([]);
 });

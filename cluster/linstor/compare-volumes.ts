@@ -1,9 +1,12 @@
 import type { KubeClient } from '../kube/kube-client.ts';
 import { digText } from '../kube/kube-object.ts';
 
-/** The volumes in LINSTOR's database, which lies in Kubernetes and can be read while its controller is off; `undefined` when there is none. */
+/**
+ * Lists the volumes in LINSTOR's database, which is stored in Kubernetes and readable while the controller is down;
+ * `undefined` if there is no database.
+ */
 export async function readKnownVolumes(kube: KubeClient, signal: AbortSignal): Promise<readonly string[] | undefined> {
-  // Each release brings a version, and not every table is in each.
+  // Each release adds an API version, and not every table exists in each.
   for (const version of await kube.versionsOf('internal.linstor.linbit.com', signal)) {
     const rows = await kube.listResource(version, 'resourcedefinitions', signal);
     // Snapshots are rows of the same table.
@@ -13,7 +16,10 @@ export async function readKnownVolumes(kube: KubeClient, signal: AbortSignal): P
   return undefined;
 }
 
-/** Where they differ from the logical volumes of the machines, in words. `devices`: the names in `/dev/mapper`, by machine. */
+/**
+ * Describes how the known volumes differ from the machines' logical volumes. `devices` holds the names in `/dev/mapper`
+ * by machine.
+ */
 export function compareVolumes(
   known: readonly string[],
   devices: ReadonlyMap<string, readonly string[]>,
@@ -25,12 +31,17 @@ export function compareVolumes(
   return [
     ...[...there]
       .filter(([volume]) => !known.includes(volume))
-      .map(([volume, all]) => `${volume} is on ${all.map(({ machine }) => machine).join(', ')}, and not in the backup`),
-    ...known.filter((volume) => !there.has(volume)).map((volume) => `${volume} is in the backup, and on no machine`),
+      .map(([volume, all]) => `${volume} is on ${all.map(({ machine }) => machine).join(', ')} but not in the backup`),
+    ...known
+      .filter((volume) => !there.has(volume))
+      .map((volume) => `${volume} is in the backup but not on any machine`),
   ];
 }
 
-/** LINSTOR calls a logical volume `NAME_00000`; the device mapper puts its group before it, and doubles the hyphens of both. */
+/**
+ * LINSTOR names a logical volume `NAME_00000`. The device mapper prefixes the volume group and doubles the hyphens in
+ * both.
+ */
 function volumeOf(device: string): readonly string[] {
   const name = /^(?:[^-]|--)+-((?:[^-.]|--)+)_\d{5}$/.exec(device)?.[1];
   return name === undefined ? [] : [name.replaceAll('--', '-').toLowerCase()];

@@ -5,43 +5,49 @@ import type { KubeClient } from '../kube/kube-client.ts';
 import type { LinstorOrder } from './linstor-orders.ts';
 import { throughController, wantsCertificates } from './tls/through-controller.ts';
 
-/** The REST API of LINSTOR's controller, asked through the Kubernetes API. */
+/** The REST API of the LINSTOR controller, reached through the Kubernetes API. */
 export interface Linstor {
-  /** Fault `kube/linstor-unreadable` for an answer of another form. */
+  /** Sends a GET. Throws `kube/linstor-unreadable` if the response does not match the schema. */
   ask<Schema extends z.ZodType>(path: string, schema: Schema): Promise<z.infer<Schema>>;
   /**
-   * Has something changed, which takes a minute on slow machines. Fault `kube/linstor-refused`. That it resolves proves nothing: read what
-   * is there now.
+   * Sends a change, which can take a minute on slow machines. Fault `kube/linstor-refused`. Success proves nothing:
+   * verify with a read.
    */
   send(order: LinstorOrder): Promise<void>;
-  /** Has the copies of a node made anew on others. Gives its warnings: a volume that has nowhere to go is one, in an answer 200. */
+  /**
+   * Moves the replicas of a node to other nodes and returns the warnings. A volume that cannot be placed is only a
+   * warning in a 200 response.
+   */
   evacuate(node: string): Promise<readonly string[]>;
-  /** It forgets a node with all its copies, at once and also the last ones. It refuses only while the node is ONLINE. */
+  /**
+   * Removes a node and all its replicas at once, even the last replica of a volume. LINSTOR refuses only while the node
+   * is ONLINE.
+   */
   declareLost(node: string): Promise<void>;
 }
 
-/** The Service of its REST API, as the Piraeus operator names it in whatever namespace it was given. */
+/** The Service of the REST API. The Piraeus operator uses this name in whichever namespace it runs. */
 const controller = { name: 'linstor-controller', port: 3370 };
 
 const creating: Millis = minutes(4);
 
 const unreadable = defineFault<{ path: string; why: string }>('kube/linstor-unreadable', {
   kind: 'environment',
-  title: ({ path, why }) => `LINSTOR's answer to ${path} cannot be read: ${why}`,
-  state: () => 'What state its volumes are in is not known. Nothing was changed.',
+  title: ({ path, why }) => `Cannot parse the LINSTOR response to ${path}: ${why}`,
+  state: () => 'The state of the volumes is unknown. Nothing was changed.',
   remedy: () =>
-    'Wait, its controller may be starting. If it stays so, read the log of the Deployment linstor-controller.',
+    'Wait; the controller may be starting. If this persists, check the logs of Deployment linstor-controller.',
 });
 
 const refused = defineFault<{ path: string; why: string }>('kube/linstor-refused', {
   kind: 'operator',
   exitCode: 3,
   title: ({ path, why }) => `LINSTOR refused ${path}: ${why}`,
-  state: () => 'What it had done before it stopped stays done: rackwright storage status shows what is there.',
-  remedy: () => 'See linstor error-reports list, mend what it says, and run the same command again.',
+  state: () => 'Changes made before the error remain. rackwright storage status shows the current state.',
+  remedy: () => 'Check linstor error-reports list, fix the cause, and run the same command again.',
 });
 
-/** Several in one answer; the error is not always the first, and may have no words. */
+/** A response has several results. The error is not always first and may have no message. */
 const calls = z.array(
   z.object({
     ret_code: z.number(),
@@ -51,7 +57,7 @@ const calls = z.array(
   }),
 );
 
-/** `undefined` when the cluster has no LINSTOR. Faults: those of the Kubernetes API. */
+/** Finds the LINSTOR controller; `undefined` if the cluster has none. Throws the faults of the Kubernetes API. */
 export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promise<Linstor | undefined> {
   const services = await kube.list('v1', 'Service', undefined, signal);
   const service = services.find(({ metadata }) => metadata.name === controller.name);
@@ -62,7 +68,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
     const answer = schema.safeParse(said);
     if (answer.success) return answer.data;
     const [issue] = answer.error.issues;
-    throw unreadable({ path, why: `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'another form'}` });
+    throw unreadable({ path, why: `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'unexpected format'}` });
   };
   const order = async (method: LinstorOrder['method'], path: string, body?: object) => {
     const request = { method, body, deadline: creating };
@@ -85,15 +91,18 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
   };
 }
 
-/** Sends one order, where there is a LINSTOR. Faults as of `Linstor.send`. */
+/** Sends one request if the cluster has LINSTOR. Throws the faults of `Linstor.send`. */
 export async function tellLinstor(kube: KubeClient, order: LinstorOrder, signal?: AbortSignal): Promise<void> {
   await (await findLinstor(kube, signal))?.send(order);
 }
 
-/** The two highest bits of 64 tell errors (10…, negative) from warnings (below those), information and success. */
+/**
+ * The top two of the 64 bits distinguish errors (negative, down to -2^62) from warnings (lower still), info and
+ * success.
+ */
 const isError = (code: number) => code < 0 && code >= -(2 ** 62);
 
-/** The last words of the program that it ran say most. */
+/** Formats a result, including the error output of the external program, which is the most useful part. */
 function wordsOf({ message, details = '', error_report_ids: reports }: z.infer<typeof calls>[number]): string {
   const [, last = ''] = /Error message:\s*([^]*)/.exec(details) ?? [];
   const words = [message, last.replaceAll(/\s+/g, ' ').trim()].filter(Boolean).join(': ');

@@ -5,19 +5,21 @@ import { dig, digList, digText } from '../kube/kube-object.ts';
 
 const driver = 'linstor.csi.linbit.com';
 
-/** How a volume is asked for. */
+/** A StorageClass and what is needed to test it. */
 export interface VolumeClass {
-  /** Of the StorageClass. */
+  /** The StorageClass name. */
   readonly name: string;
-  /** So many nodes need a pool before LINSTOR makes one. */
+  /** The number of nodes that need the pool before LINSTOR creates a volume. */
   readonly copies: number;
-  /** Nodes without a copy reach its volumes, too. */
+  /** Nodes without a replica can also access its volumes. */
   readonly isSeenEverywhere: boolean;
-  /** Of its driver: each node with a pool runs it, so that nothing is fetched to try a volume. */
+  /** The driver image. Every node with a pool already has it, so the volume test pulls nothing. */
   readonly image: string;
 }
 
-/** The class by which workloads use a pool: `replicated`, or else the first one of LINSTOR. `undefined` when there is none yet. */
+/**
+ * Finds the StorageClass of a pool: `replicated`, or else the first LINSTOR class. `undefined` if there is none yet.
+ */
 export async function findVolumeClass(
   kube: KubeClient,
   pool: string,

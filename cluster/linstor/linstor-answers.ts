@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What is read of the answers of LINSTOR's REST API 1.x; it leaves out every list that is empty, and every state it does not know. */
+/** Schemas for the responses of LINSTOR REST API 1.x, which omits empty lists and unknown states. */
 
 const flags = z.array(z.string()).default([]);
 
@@ -32,7 +32,7 @@ const drbd = z.object({
   connections: z.record(z.string(), z.object({ connected: z.boolean(), message: z.string().optional() })).default({}),
 });
 
-/** DRBD, encryption, caches and disks lie one on another. */
+/** The layer stack: DRBD, encryption, caches and storage. */
 const layer = z.object({
   type: z.string(),
   drbd: drbd.optional(),

@@ -7,24 +7,27 @@ export interface LinstorOrder {
   readonly body?: object;
 }
 
-/** What LINSTOR calls the kinds of pools. */
+/** LINSTOR's provider kind for each pool kind. */
 export const providers: Readonly<Record<PoolKind, string>> = { 'lvm-thin': 'LVM_THIN', lvm: 'LVM', zfs: 'ZFS' };
 
-/** The name of a node's address for replication, and of the path between two of those. */
+/** The name of a node's replication interface, and of the path between two such interfaces. */
 export const replication = 'replication';
 
 const partOf = (resource: string, node: string) => `/v1/resource-definitions/${resource}/resources/${node}`;
 
-/** What LINSTOR's REST API is sent to change something. Its own client is asked for the same in test/interop. */
+/** Builds LINSTOR REST requests that make changes. test/interop compares them with those of the official client. */
 export const linstorOrders = {
-  /** LVM refuses a disk that holds something. ZFS is forced, and takes whatever is at `paths`; they reach `zpool create` as they are. */
+  /**
+   * LVM refuses a non-empty disk. ZFS is forced and overwrites whatever is at `paths`, which are passed unchanged to
+   * `zpool create`.
+   */
   makePool: (node: string, { name, kind }: Pick<PoolSpec, 'name' | 'kind'>, paths: readonly string[]) => ({
     method: 'POST',
     path: `/v1/physical-storage/${node}`,
     body: {
       provider_kind: providers[kind],
       device_paths: paths,
-      // To the name of a thin pool it adds the prefix itself.
+      // For a thin pool, LINSTOR adds the prefix itself.
       pool_name: kind === 'lvm-thin' ? name : groupOf('linstor', name),
       with_storage_pool: { name, props: {} },
     },
@@ -38,14 +41,14 @@ export const linstorOrders = {
       props: { 'StorDriver/StorPoolName': `${groupOf('linstor', pool)}/${pool}` },
     },
   }),
-  /** Refused while a volume or a snapshot is in it. The disks stay as they are. */
+  /** Refused while the pool has a volume or snapshot. Does not touch the disks. */
   forgetPool: (node: string, pool: string) => ({ method: 'DELETE', path: `/v1/nodes/${node}/storage-pools/${pool}` }),
-  /** Deletes the data on this node; its pods go on with the other copies. */
+  /** Deletes the data on this node. Its pods continue on the other replicas. */
   dropCopy: (resource: string, node: string) => ({
     method: 'PUT',
     path: `${partOf(resource, node)}/toggle-disk/diskless`,
   }),
-  /** For a node that has a part without data, which `autoplace` does not count as free. */
+  /** Converts a diskless replica to diskful. `autoplace` does not consider such a node available. */
   fillPart: (resource: string, node: string, pool: string) => ({
     method: 'PUT',
     path: `${partOf(resource, node)}/toggle-disk/diskful/${pool}`,
@@ -55,7 +58,7 @@ export const linstorOrders = {
     path: `/v1/resource-definitions/${resource}/resources`,
     body: [{ resource: { node_name: node, props: { StorPoolName: pool } } }],
   }),
-  /** After an error of its disk LINSTOR leaves a copy detached until this mark is gone. */
+  /** After a disk error, LINSTOR keeps a replica detached until this property is removed. */
   attachCopy: (resource: string, node: string) => ({
     method: 'PUT',
     path: partOf(resource, node),

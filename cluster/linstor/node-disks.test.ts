@@ -7,7 +7,7 @@ import { readNodeDisks } from './node-disks.ts';
 const pool = linstorOrders.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/vdb']);
 
 describe('LINSTOR', () => {
-  it('makes a pool that LINSTOR shows from then on, as it did for the request that was recorded', async () => {
+  it('creates a pool that LINSTOR then lists, as in the recording', async () => {
     const { client } = new RecordedLinstor();
     expect(await readNodeDisks(client, 'n1')).toMatchObject({ free: [{ path: '/dev/vdb', sizeBytes: 2 ** 31 }] });
     await tellLinstor(client, pool);
@@ -16,7 +16,7 @@ describe('LINSTOR', () => {
     expect(after?.pools.find(({ node }) => node === 'n1')).toMatchObject({ name: 'data', problems: [] });
   });
 
-  it('asks no satellite for its disks that is not online yet: a real one answered with an error without words', async () => {
+  it('does not query the disks of an offline satellite, which returns an error without a message', async () => {
     const linstor = new RecordedLinstor();
     linstor.nodes = 'nodes-connecting';
     expect(await readNodeDisks(linstor.client, 'n1')).toMatchObject({ free: [] });
@@ -26,7 +26,7 @@ describe('LINSTOR', () => {
     ['pool', /Failed to pvcreate on device: \/dev\/vdb: .*volume group "linstor_data" without -ff/],
     ['old-lvm', /volume group "oldvg" without -ff/],
     ['ext4', /WARNING: ext4 signature detected/],
-  ] as const)('says in the words of LVM why LINSTOR makes none of a disk with %s', async (disk, words) => {
+  ] as const)('reports the LVM error for a disk with %s', async (disk, words) => {
     await expect(tellLinstor(new RecordedLinstor(disk).client, pool)).rejects.toMatchObject({
       code: 'kube/linstor-refused',
       message: expect.stringMatching(words) as string,

@@ -4,22 +4,25 @@ import { findLinstor } from './find-linstor.ts';
 import { nodesAnswer, poolsAnswer } from './linstor-answers.ts';
 import { type StorageReading, storageReading } from './storage-reading.ts';
 
-/** A disk on which the satellite of a node finds nothing at all. */
+/** A disk that the node's satellite reports as empty. */
 export interface FreeDisk {
   readonly path: string;
   readonly sizeBytes: number;
-  /** Told by some versions, of some disks. */
+  /** Reported only by some versions, for some disks. */
   readonly serial?: string;
 }
 
 export interface NodeDisks extends Pick<StorageReading, 'nodes' | 'pools'> {
-  /** Of the one node, and only while it is online: otherwise it is not asked. */
+  /** The free disks of the requested node. It is queried only while online. */
   readonly free: readonly FreeDisk[];
 }
 
 const freeAnswer = z.array(z.object({ device: z.string(), size: z.int(), serial: z.string().optional() }));
 
-/** What LINSTOR knows of a node's pools and could make one of; `undefined` when the cluster has no LINSTOR. Faults as of `readStorage`. */
+/**
+ * Reads the pools and a node's free disks; `undefined` if the cluster has no LINSTOR. Throws the faults of
+ * `readStorage`.
+ */
 export async function readNodeDisks(
   kube: KubeClient,
   node: string,

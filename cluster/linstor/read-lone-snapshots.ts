@@ -5,7 +5,10 @@ import { findLinstor } from './find-linstor.ts';
 const words = z.array(z.string()).default([]);
 const snapshots = z.array(z.object({ name: z.string(), resource_name: z.string(), nodes: words, flags: words }));
 
-/** The snapshots that only this node has, as `VOLUME/SNAPSHOT`. A snapshot stays where it was taken when its volume moves. Faults as of `readStorage`. */
+/**
+ * Lists the snapshots that exist only on this node, as `VOLUME/SNAPSHOT`. A snapshot does not move with its volume.
+ * Throws the faults of `readStorage`.
+ */
 export async function readLoneSnapshots(
   kube: KubeClient,
   node: string,
@@ -14,7 +17,7 @@ export async function readLoneSnapshots(
   const all = (await (await findLinstor(kube, signal))?.ask('/v1/view/snapshots', snapshots)) ?? [];
   return (
     all
-      // One that was deleted while the node was away waits for it, and so is left on it alone.
+      // A snapshot that was deleted while the node was offline remains only there, pending deletion.
       .filter(({ flags }) => !flags.includes('DELETE'))
       .filter(({ nodes }) => nodes.length === 1 && nodes[0] === node)
       .map(({ name, resource_name: volume }) => `${volume}/${name}`)

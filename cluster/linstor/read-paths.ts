@@ -4,9 +4,9 @@ import { findLinstor } from './find-linstor.ts';
 import { replication } from './linstor-orders.ts';
 
 export interface ReplicationPaths {
-  /** For replication, by the name of the node. */
+  /** Replication addresses by node name. */
   readonly addresses: ReadonlyMap<string, string>;
-  /** Whether two nodes exchange their copies between those. */
+  /** Whether two nodes replicate over those addresses. */
   readonly areJoined: (one: string, other: string) => boolean;
 }
 
@@ -20,7 +20,7 @@ const connections = z.array(
   z.object({ node_a: z.string(), node_b: z.string(), props: z.record(z.string(), z.string()).default({}) }),
 );
 
-/** What LINSTOR knows of the network for replication. Faults as of `readStorage`. */
+/** Reads the replication interfaces and paths from LINSTOR. Throws the faults of `readStorage`. */
 export async function readPaths(kube: KubeClient, signal?: AbortSignal): Promise<ReplicationPaths> {
   const linstor = await findLinstor(kube, signal);
   const [known = [], pairs = []] = await Promise.all([

@@ -18,7 +18,7 @@ const answers = {
 };
 
 describe('readStorage', () => {
-  it('reads what each node says of the others, and leaves out what nobody said', async () => {
+  it('reads the peer states that each node reports and omits unreported ones', async () => {
     const reading = await readStorage(clusterWith([service], answers));
     expect(reading?.nodes[1]).toEqual({ name: 'n2', connection: 'ONLINE', flags: ['DELETE'] });
     expect(reading?.pools).toHaveLength(3);
@@ -32,7 +32,7 @@ describe('readStorage', () => {
     expect(reading?.replicas[2]).toMatchObject({ isDiskless: true, volumes: [{ number: 0, replication: {} }] });
   });
 
-  it('tells a cluster without LINSTOR from a LINSTOR that gives something else', async () => {
+  it('distinguishes a missing LINSTOR from an unexpected response', async () => {
     expect(await readStorage(clusterWith([], {}))).toBeUndefined();
     const odd = clusterWith([service], { ...answers, 'storage/v1/nodes': [{ ret_code: -1 }] });
     await expect(readStorage(odd)).rejects.toMatchObject({ code: 'kube/linstor-unreadable', kind: 'environment' });

@@ -4,13 +4,13 @@ import { nodesAnswer, poolsAnswer, resourcesAnswer } from './linstor-answers.ts'
 import { type StorageReading, storageReading } from './storage-reading.ts';
 
 /**
- * Nodes, pools and resources as LINSTOR's controller sees them now; `undefined` when the cluster has no LINSTOR. Faults: those of the
- * Kubernetes API, through which it is asked, and `kube/linstor-unreadable`.
+ * Reads the current nodes, pools and resources from the LINSTOR controller; `undefined` if the cluster has no LINSTOR.
+ * Faults: `kube/linstor-unreadable` and those of the Kubernetes API.
  */
 export async function readStorage(kube: KubeClient, signal?: AbortSignal): Promise<StorageReading | undefined> {
   const linstor = await findLinstor(kube, signal);
   if (linstor === undefined) return undefined;
-  // Never with `cached=true`: that shows what was, not what is.
+  // Never use `cached=true`, which returns stale state.
   const [nodes, pools, resources] = await Promise.all([
     linstor.ask('/v1/nodes', nodesAnswer),
     linstor.ask('/v1/view/storage-pools', poolsAnswer),

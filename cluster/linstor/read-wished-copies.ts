@@ -4,13 +4,13 @@ import { findLinstor } from './find-linstor.ts';
 
 export interface WishedCopies {
   readonly count: number;
-  /** Where no two may share a failure domain: that of each node that has one. */
+  /** The failure domain of each node that has one. Set if replicas must be in different domains. */
   readonly zones?: ReadonlyMap<string, string>;
-  /** Somebody has said more of where they may lie. */
+  /** The volume has other placement rules. */
   readonly hasRules: boolean;
 }
 
-/** As Piraeus hands the label of a node on to LINSTOR. */
+/** The LINSTOR property to which Piraeus copies the node's zone label. */
 const zone = 'Aux/topology/topology.kubernetes.io/zone';
 
 const nodes = z.array(z.object({ name: z.string(), props: z.record(z.string(), z.string()).default({}) }));
@@ -19,7 +19,10 @@ const groups = z.array(
   z.object({ name: z.string(), select_filter: z.looseObject({ place_count: z.number().optional() }).default({}) }),
 );
 
-/** How many copies each volume was ordered with, by its name. None for one that was placed by hand. Faults as of `readStorage`. */
+/**
+ * Reads the desired replica count of each volume, by name. Omits manually placed volumes. Throws the faults of
+ * `readStorage`.
+ */
 export async function readWishedCopies(
   kube: KubeClient,
   signal?: AbortSignal,

@@ -4,7 +4,7 @@ import type { LayerAnswer, nodesAnswer, poolsAnswer, resourcesAnswer } from './l
 
 export interface StorageNode {
   readonly name: string;
-  /** `ONLINE`, or why not. */
+  /** The connection status, such as `ONLINE`. */
   readonly connection: string;
   /** Such as `DELETE` and `EVACUATE`. */
   readonly flags: readonly string[];
@@ -14,17 +14,17 @@ export interface StoragePool {
   readonly name: string;
   readonly node: string;
   readonly kind: string;
-  /** The volume group or ZFS pool that it lies in. */
+  /** The backing volume group or ZFS pool. */
   readonly group?: string | undefined;
-  /** Of a thin pool of LVM, which stops when either this or its data is full. */
+  /** LVM thin pools only. The pool stops when either metadata or data is full. */
   readonly metadataPercent?: number | undefined;
-  /** Absent when its node does not say. */
+  /** Absent if the node does not report it. */
   readonly freeBytes?: number;
   readonly totalBytes?: number;
   readonly problems: readonly string[];
 }
 
-/** What was seen in one look. */
+/** One reading of LINSTOR's state. */
 export interface StorageReading {
   readonly nodes: readonly StorageNode[];
   readonly pools: readonly StoragePool[];
@@ -37,7 +37,7 @@ export interface LinstorAnswers {
   readonly resources: z.infer<typeof resourcesAnswer>;
 }
 
-/** Answers of LINSTOR in the words of this program. What it left out stays out: unknown is not well. */
+/** Converts LINSTOR responses to a reading. Omitted states stay omitted, so that unknown is never taken as healthy. */
 export const storageReading = ({ nodes, pools, resources }: LinstorAnswers): StorageReading => ({
   nodes: nodes.map(({ name, connection_status: connection = 'UNKNOWN', flags }) => ({ name, connection, flags })),
   pools: pools.filter(({ provider_kind }) => provider_kind !== 'DISKLESS').map(poolOf),
@@ -52,7 +52,7 @@ const poolOf = (pool: LinstorAnswers['pools'][number]): StoragePool => ({
   metadataPercent: Number(pool.props['StorDriver/internal/lvmthin/thinPoolMetadataPercent']) || undefined,
   ...(pool.free_capacity === undefined ? {} : { freeBytes: pool.free_capacity * 1024 }),
   ...(pool.total_capacity === undefined ? {} : { totalBytes: pool.total_capacity * 1024 }),
-  problems: pool.reports.map(({ message }) => message ?? 'LINSTOR has a report without words'),
+  problems: pool.reports.map(({ message }) => message ?? 'LINSTOR reports an error without a message'),
 });
 
 function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAnswers['resources'][number]): Replica {
@@ -80,7 +80,7 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAns
   };
 }
 
-/** LINSTOR says -1 of a size that it does not know. */
+/** LINSTOR reports an unknown size as -1. */
 const bytesOf = (kib = -1) => (kib < 0 ? undefined : kib * 1024);
 
 const layersOf = (layer: LayerAnswer): readonly LayerAnswer[] => [layer, ...(layer.children ?? []).flatMap(layersOf)];

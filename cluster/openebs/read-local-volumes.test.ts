@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { localVolume } from '../../test/fakes/local-volume.ts';
 import { readLocalVolumes } from './read-local-volumes.ts';
 
-it('finds the volumes of LVM and of ZFS on one node, also those that were kept when their claim went', async () => {
+it('finds the LVM and ZFS volumes on one node, including retained ones without a PVC', async () => {
   const volumes = [
     localVolume('orders', 'n1'),
     localVolume('photos', 'n1', 'zfs.csi.openebs.io'),

@@ -3,7 +3,7 @@ import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
 
 const drivers = new Set(['local.csi.openebs.io', 'zfs.csi.openebs.io']);
 
-/** The volumes in a node's pools without LINSTOR, each by its claim, or by its own name where it has none. Faults: those of the Kubernetes API. */
+/** Lists a node's OpenEBS volumes by PVC name, or by PV name if unbound. Throws the faults of the Kubernetes API. */
 export async function readLocalVolumes(
   kube: Pick<KubeClient, 'list'>,
   node: string,
@@ -15,7 +15,7 @@ export async function readLocalVolumes(
     .map(nameOf);
 }
 
-/** The two drivers name the node under different keys. */
+/** The two drivers use different keys for the node name. */
 const placesOf = (volume: KubeObject): readonly unknown[] =>
   digList(volume, 'spec', 'nodeAffinity', 'required', 'nodeSelectorTerms')
     .flatMap((term) => digList(term, 'matchExpressions'))

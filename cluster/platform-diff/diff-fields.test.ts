@@ -8,7 +8,7 @@ const release = (generation: number, spec: object) => ({
   spec,
 });
 
-it('tells each field that differs, and no text among the values', () => {
+it('lists each changed field and hides string Helm values', () => {
   const runs = release(1, { timeout: '5m', values: { admin: 'old', ports: [1, 2] } });
   expect(diffFields(runs, release(2, { timeout: '9m', values: { admin: 'new', ports: [1] } }))).toEqual([
     { field: 'spec.timeout', runs: '5m', wanted: '9m' },

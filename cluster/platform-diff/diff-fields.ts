@@ -1,17 +1,17 @@
 import type { KubeObject } from '../kube/kube-object.ts';
 
-/** A field that has another value; a side is absent where it has none. */
+/** A field that differs. A side is absent if the field is not set there. */
 export interface FieldDifference {
   readonly field: string;
   readonly runs?: string;
   readonly wanted?: string;
 }
 
-/** What the API server and Flux write by themselves. */
+/** Fields that the API server and Flux maintain. */
 const bookkeeping =
   /^(status\b|metadata\.(managedFields|resourceVersion|generation|labels\.kustomize\.toolkit\.fluxcd\.io\/))/;
 
-/** Where two states of an object differ. Texts among Helm values are not shown: any of them may be a password. */
+/** Compares two versions of an object. String Helm values are hidden, because any of them may be a password. */
 export function diffFields(runs: KubeObject, wanted: KubeObject): readonly FieldDifference[] {
   const [before, after] = [new Map(leavesOf(runs, '')), new Map(leavesOf(wanted, ''))];
   return [...new Set([...before.keys(), ...after.keys()])]

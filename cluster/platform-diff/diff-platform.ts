@@ -9,11 +9,11 @@ import { serviceChartSource, serviceCharts } from '../services/chart/service-cha
 import { diffFields, type FieldDifference } from './diff-fields.ts';
 import { findLeftOver } from './find-left-over.ts';
 
-/** One thing in which a cluster is not as the platform of its rack file. */
+/** One difference between the cluster and the platform in the rack file. */
 export interface PlatformDifference extends Partial<FieldDifference> {
   readonly layer: string;
   readonly object: string;
-  /** `refuse`: the API server would not take it as a change. `leave`: it is not wanted, and nobody removes it. */
+  /** `refuse`: the API server would reject the change. `leave`: no longer wanted, but not pruned. */
   readonly change: 'add' | 'change' | 'refuse' | 'remove' | 'leave';
   readonly why?: string;
 }
@@ -21,8 +21,8 @@ export interface PlatformDifference extends Partial<FieldDifference> {
 type Client = Pick<KubeClient, 'get' | 'list' | 'applyFor'>;
 
 /**
- * What would change if the platform of a rack file were applied now. The API server tells, by dry runs in the name of whoever
- * applies it: so defaults are no difference, and a value that was taken out is one. Changes nothing.
+ * Lists what applying the platform would change. Uses server-side dry runs as the field manager that would apply it, so
+ * defaults do not count as differences and removed values do. Read-only.
  */
 export async function diffPlatform(spec: RackSpec, client: Client): Promise<readonly PlatformDifference[]> {
   if (isCozystack(spec)) return diffObject('cozystack', cozystackPackage(spec), fieldManager, client);
@@ -51,7 +51,7 @@ async function diffObject(
   if (runs === undefined) return [{ ...named, change: 'add' }];
   try {
     const tried = await client.applyFor(manager, wanted, { isDryRun: true, isForced: true });
-    if ('owners' in tried) return [{ ...named, change: 'refuse', why: `it belongs to ${tried.owners.join(', ')}` }];
+    if ('owners' in tried) return [{ ...named, change: 'refuse', why: `it is managed by ${tried.owners.join(', ')}` }];
     return diffFields(runs, tried.object).map((one) => ({ ...named, change: 'change', ...one }));
   } catch (thrown) {
     if (thrown instanceof Fault && thrown.code === 'kube/rejected')

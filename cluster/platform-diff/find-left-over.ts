@@ -9,7 +9,7 @@ interface LeftOver {
   readonly change: 'remove' | 'leave';
 }
 
-/** What the cluster has of a platform beside these layers, and whether Flux would remove it. */
+/** Finds platform objects in the cluster that are not in these layers, and whether Flux would prune them. */
 export async function findLeftOver(
   layers: readonly Layer[],
   client: Pick<KubeClient, 'list'>,
@@ -36,14 +36,14 @@ export async function findLeftOver(
 }
 
 function droppedFrom({ id, objects, manifest }: Layer, kustomization: KubeObject): LeftOver[] {
-  // What a manifest holds is known to Flux alone.
+  // Only Flux knows the contents of a manifest.
   if (manifest !== undefined) return [];
   return appliedBy(kustomization)
     .filter((name) => objects.every((one) => nameOf(one) !== name))
     .map((object) => ({ layer: id, object, change: object.startsWith('Namespace ') ? 'leave' : 'remove' }));
 }
 
-/** Flux writes each as NAMESPACE_NAME_GROUP_KIND. */
+/** Flux formats each inventory entry as NAMESPACE_NAME_GROUP_KIND. */
 const appliedBy = (kustomization: KubeObject | undefined) =>
   digList(kustomization, 'status', 'inventory', 'entries').map((entry) => {
     const [namespace = '', name = '', , kind = ''] = digText(entry, 'id')?.split('_') ?? [];

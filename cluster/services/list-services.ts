@@ -5,18 +5,18 @@ import { rulesOf } from './service-kind.ts';
 import { serviceKinds } from './service-kinds.ts';
 import { readValues } from './values/read-values.ts';
 
-/** A kind of service as a rack can have it. */
+/** A kind of service, with the values that this rack allows. */
 export interface OfferedService {
   readonly kind: string;
   readonly purpose: string;
   readonly values: readonly {
     readonly name: string;
-    /** Absent where the one who orders has to say something. */
+    /** The default. Absent for a required value. */
     readonly standard?: string;
     readonly allowed: string;
   }[];
   readonly needs: readonly string[];
-  /** Components that the platform of the rack file does not have, and without which it cannot be ordered. */
+  /** Required components that the platform does not include. */
   readonly missing: readonly string[];
 }
 

@@ -14,17 +14,19 @@ interface ServiceWish {
   readonly kind: string;
   readonly name: string;
   readonly tenant: string;
-  /** As they were typed; what is left out is as `service list` says. */
+  /** The values as typed. Omitted ones get the defaults that `service list` shows. */
   readonly values: ReadonlyMap<string, string>;
 }
 
-/** A service for a tenant, as files for the repository. Fault `cluster/order-unfit` names every place that is wrong. */
+/**
+ * Renders a tenant's service as files for the repository. The fault `cluster/order-unfit` lists every invalid input.
+ */
 export function orderService(wish: ServiceWish, spec: RackSpec): Order {
   const { tenant, name } = wish;
   const what = `${wish.kind} ${name}`;
   const kind = serviceKinds.find(({ id }) => id === wish.kind);
   if (kind === undefined) {
-    const message = `there is no ${wish.kind}; allowed: ${serviceKinds.map(({ id }) => id).join(', ')}`;
+    const message = `unknown kind ${wish.kind}; allowed: ${serviceKinds.map(({ id }) => id).join(', ')}`;
     throw orderUnfit({ what, problems: [{ at: 'kind', message }] });
   }
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
@@ -67,8 +69,7 @@ export function orderService(wish: ServiceWish, spec: RackSpec): Order {
   return { folder, files: orderFiles(ordered, folder, remarks, spec, first), within: tenantFolder(tenant), remarks };
 }
 
-const nameForm =
-  'lower-case letters, digits and dashes, with a letter first and no dash last, and no more than 20 characters';
+const nameForm = 'at most 20 lower-case letters, digits and dashes, starting with a letter and not ending with a dash';
 
 function unknownValues(kind: ServiceKind, typed: ReadonlyMap<string, string>): readonly OrderProblem[] {
   const known = Object.keys(rulesOf(kind));

@@ -6,13 +6,13 @@ type Protocol = 'TCP' | 'UDP';
 interface Opened {
   readonly name: string;
   readonly namespace: string;
-  /** Labels of the pods that answer. */
+  /** Labels of the backend pods. */
   readonly pods: Readonly<Record<string, string>>;
   readonly port: string;
   readonly protocols: readonly Protocol[];
 }
 
-/** Lets everybody speak to some pods of a tenant on one port, which its own policy refuses. */
+/** Opens one port of some tenant pods to the world, which the tenant policy otherwise denies. */
 export const openToWorld = ({ name, namespace, pods, port, protocols }: Opened): KubeObject => ({
   apiVersion: 'cilium.io/v2',
   kind: 'CiliumNetworkPolicy',
@@ -21,7 +21,7 @@ export const openToWorld = ({ name, namespace, pods, port, protocols }: Opened):
     endpointSelector: { matchLabels: pods },
     ingress: [
       {
-        // Where the network has no tunnels, a machine stands in for whoever comes from outside through it.
+        // Without tunneling, external traffic appears to come from the node that forwarded it.
         fromEntities: ['world', 'remote-node'],
         toPorts: [{ ports: protocols.map((protocol) => ({ port, protocol })) }],
       },
@@ -29,7 +29,7 @@ export const openToWorld = ({ name, namespace, pods, port, protocols }: Opened):
   },
 });
 
-/** An address of their own for some pods, at which the outside reaches them on `outsidePort`. */
+/** A LoadBalancer Service and policy that expose some pods on `outsidePort`. */
 export const outsideAddress = (opened: Opened, outsidePort = opened.port): readonly KubeObject[] => [
   {
     apiVersion: 'v1',
@@ -49,6 +49,6 @@ export const outsideAddress = (opened: Opened, outsidePort = opened.port): reado
   openToWorld(opened),
 ];
 
-/** Where that address is told, in words that follow "Reached". */
+/** Says how to find that address, as a phrase that follows "Reached". */
 export const atOutsideAddress = ({ name, namespace }: { readonly name: string; readonly namespace: string }): string =>
   `at the EXTERNAL-IP that \`kubectl -n ${namespace} get service ${name}\` tells`;

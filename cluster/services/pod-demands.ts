@@ -1,12 +1,12 @@
 import { unquoted } from './chart/template-text.ts';
 
-/** What a pod of a service asks for; it never gets more memory than that, so that the quota of its tenant holds. */
+/** The resources of a service pod. The memory limit equals the request, so that the tenant's quota holds. */
 export const demandsOf = ({ cpu, memory }: Readonly<Record<'cpu' | 'memory', string>>) => ({
   requests: { cpu, memory },
   limits: { memory },
 });
 
-/** Pods with these labels never share a node. */
+/** Anti-affinity: pods with these labels never share a node. */
 export const oneANode = (matchLabels: Readonly<Record<string, string>>) => ({
   podAntiAffinity: {
     requiredDuringSchedulingIgnoredDuringExecution: [
@@ -15,7 +15,7 @@ export const oneANode = (matchLabels: Readonly<Record<string, string>>) => ({
   },
 });
 
-/** In a template: whether it has more than one copy. */
+/** A template expression: whether there is more than one replica. */
 export const hasCopies = unquoted('{{ gt (int .Values.replicas) 1 }}');
 
 export const claimOf = (storage: string, storageClassName: string) => ({

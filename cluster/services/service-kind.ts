@@ -4,51 +4,54 @@ import type { ReadyRule } from '../catalog/ready-rule.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { ValueRule } from './values/value-rule.ts';
 
-/** What a Helm chart of ours is made of. */
+/** The definition of a generated Helm chart. */
 export interface ServiceChart<Value extends string = string> {
   readonly id: string;
-  /** What it is: a line of the table in docs/services.md. */
+  /** The chart description, also shown in the table in docs/services.md. */
   readonly purpose: string;
   readonly values: Readonly<Record<Value, ValueRule>>;
   /**
-   * Its template. Name, namespace and values come as `{{ .Values.size }}`, so that what follows from them is said in the words of Helm.
-   * An object whose name follows from a value is not waited for.
+   * The chart's template. Name, namespace and values arrive as expressions such as `{{ .Values.size }}`, so anything
+   * derived from them must be written in Helm syntax. Objects whose name depends on a value are not waited for.
    */
   objects(order: ServiceOrder<Value>): readonly KubeObject[];
-  /** What it runs, beside the images of the components that it needs. */
+  /** The images that it runs, apart from those of the components that it needs. */
   readonly images?: readonly string[];
-  /** Charts of others that it makes releases of. */
+  /** Third-party charts that it installs. */
   readonly charts?: readonly Chart[];
-  /** When these are ready, where their kinds do not say it by a condition `Ready`. */
+  /** Readiness rules for objects whose kind has no `Ready` condition. */
   readonly ready?: readonly ReadyRule[];
-  /** What its operator makes of them, where they say nothing of themselves. */
+  /** Objects that its operator creates, watched when the custom resource has no status. */
   watches?(order: ServiceOrder<Value>): readonly ObjectReference[];
 }
 
-/** Something that a tenant can order, and all that is known of it. Each is a file in a room of `cluster/services/kinds`. */
+/** A kind of service that a tenant can create. Each is one file under `cluster/services/kinds`. */
 export interface ServiceKind<Value extends string = string> extends ServiceChart<Value> {
-  /** Components of the platform that make it. */
+  /** The platform components that it requires. */
   readonly needs: readonly string[];
-  /** What has to be ready before its own objects are even taken: a release whose name has that `id` in front. */
+  /**
+   * A prerequisite that must be ready before its own objects are accepted. That release's name is prefixed with this
+   * `id`.
+   */
   readonly first?: ServiceChart;
-  /** How long it may take to get ready; 10 when left out. */
+  /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
-  /** Where it answers, and to whom, in words that follow "Reached". */
+  /** How to connect, as a phrase that follows "Reached". */
   access(order: ServiceOrder<Value>): string;
-  /** A Secret that nobody makes by himself; its key is `password`. */
+  /** A Secret that the operator must create, with the key `password`. */
   secret?(order: ServiceOrder<Value>): string;
 }
 
 export interface ServiceOrder<Value extends string = string> {
-  /** Of its objects: the kind comes first, so that two kinds can have services of one name. */
+  /** The name of its objects. It is prefixed with the kind, so that services of different kinds can share a name. */
   readonly name: string;
   readonly namespace: string;
   readonly values: Readonly<Record<Value, string>>;
   readonly facts: PlatformFacts;
 }
 
-/** Ties the values that a kind reads to those that it names. */
+/** Type-checks that a kind reads only the values that it declares. */
 export const defineService = <Value extends string>(kind: ServiceKind<Value>): ServiceKind => kind;
 
-/** All that can be said in an order of a kind. */
+/** All value rules of a kind, including those of its prerequisite. */
 export const rulesOf = ({ values, first }: ServiceKind): ServiceChart['values'] => ({ ...values, ...first?.values });

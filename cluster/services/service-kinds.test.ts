@@ -10,16 +10,16 @@ import { serviceKinds } from './service-kinds.ts';
 const everything = { with: catalog.map(({ id }) => id) };
 const of = (objects: readonly KubeObject[], kind: string) => objects.filter((one) => one.kind === kind);
 
-/** Kinds that every API server has. */
+/** Built-in Kubernetes kinds. */
 const builtIn = /^(v1|apps\/v1|policy\/v1|rbac\.authorization\.k8s\.io\/v1)$/;
 
 describe.each([1, 2, 3, 5])('on %i nodes each service', (nodes) => {
   const objects = everyOrder(rackWith(everything, nodes));
 
-  it('is ordered by objects that their definitions accept', () => {
+  it('renders objects that match their CRDs', () => {
     const refused = objects
       .filter(({ apiVersion }) => !builtIn.test(apiVersion))
-      .flatMap((one) => (problemsOf(one) ?? ['has no definition']).map((problem) => `${one.kind} ${problem}`));
+      .flatMap((one) => (problemsOf(one) ?? ['has no CRD']).map((problem) => `${one.kind} ${problem}`));
     expect(refused).toEqual([]);
     expect(of(objects, 'Kustomization')).toHaveLength(
       serviceKinds.length + serviceKinds.filter(({ first }) => first).length + 2,
@@ -30,7 +30,7 @@ describe.each([1, 2, 3, 5])('on %i nodes each service', (nodes) => {
 describe('a service', () => {
   const objects = everyOrder(rackWith(everything));
 
-  it('waits for its tenant, for what makes it, and for nothing that is not there', () => {
+  it('depends on its tenant and required components, and only on layers that exist', () => {
     const names = new Set(of(objects, 'Kustomization').map(({ metadata }) => metadata.name));
     const postgres = of(objects, 'Kustomization').find(({ metadata }) => metadata.name.includes('.postgres-'));
     const needs = digList(postgres, 'spec', 'dependsOn').map((one) => digText(one, 'name') ?? '');
@@ -38,12 +38,12 @@ describe('a service', () => {
     expect(names.has(needs[0] ?? '')).toBe(true);
   });
 
-  it('stays when its folder is deleted, with its data', () => {
+  it('keeps running with its data when its folder is deleted', () => {
     const policies = of(objects, 'Kustomization').map((one) => dig(one, 'spec', 'deletionPolicy'));
     expect(new Set(policies)).toEqual(new Set(['Orphan']));
   });
 
-  it('of a chart sets only values that the chart has', () => {
+  it('sets only values that its third-party chart defines', () => {
     const made = everyTemplate(rackWith(everything));
     const paths = of(made, 'HelmRelease').flatMap((release) => {
       const source = made[made.indexOf(release) - 1];

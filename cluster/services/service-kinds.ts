@@ -16,7 +16,7 @@ import { httpCache } from './kinds/network/http-cache.ts';
 import { vpn } from './kinds/network/vpn.ts';
 import type { ServiceChart, ServiceKind } from './service-kind.ts';
 
-/** All that tenants can order. */
+/** All service kinds. */
 export const serviceKinds: readonly ServiceKind[] = [
   postgres,
   mariadb,
@@ -35,6 +35,6 @@ export const serviceKinds: readonly ServiceKind[] = [
   balancer,
 ];
 
-/** The charts of the kinds that a platform has all components for. */
+/** The charts of the kinds whose required components are all in the platform. */
 export const offeredCharts = ({ has }: PlatformFacts): readonly ServiceChart[] =>
   serviceKinds.filter(({ needs }) => needs.every(has)).flatMap((kind) => (kind.first ? [kind.first, kind] : [kind]));

@@ -5,9 +5,9 @@ import { listServices } from './list-services.ts';
 
 const page = new URL('../../docs/services.md', import.meta.url);
 
-it('is in docs/services.md as it can be ordered on three nodes', async () => {
+it('matches the table in docs/services.md for three nodes', async () => {
   const rows = [
-    ['kind', 'what it is', 'values, as they are when nothing is said', 'needs'],
+    ['kind', 'description', 'values and defaults', 'needs'],
     ['---', '---', '---', '---'],
     ...listServices(rackWith({})).map(({ kind, purpose, values, needs }) => [
       `\`${kind}\``,

@@ -24,7 +24,7 @@ function tenant(path: string) {
   return { objects, policy: find('CiliumNetworkPolicy'), labels: labelsOf(find('Namespace')) };
 }
 
-/** What Cilium knows of a pod by the namespace that it is in. */
+/** The Cilium labels that a pod gets from its namespace. */
 function labelsOf(namespace: KubeObject | undefined): Labels {
   const { name = '', labels = {} } = namespace?.metadata ?? {};
   const prefixed = Object.entries(labels).map(([key, value]) => [`k8s:io.cilium.k8s.namespace.labels.${key}`, value]);
@@ -35,7 +35,7 @@ const selects = ({ matchLabels = {}, matchExpressions = [] }: Selector, labels: 
   Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
   matchExpressions.every(({ key, operator }) => Object.hasOwn(labels, key) === (operator === 'Exists'));
 
-/** Whether the policy of a tenant lets traffic through, in one direction, on every port. */
+/** Whether a tenant's policy allows traffic in one direction on all ports. */
 const lets = (policy: KubeObject | undefined, way: 'ingress' | 'egress', labels: Labels) =>
   digList(policy, 'spec', way)
     .filter((rule) => dig(rule, 'toPorts') === undefined)
@@ -58,14 +58,14 @@ describe('a tenant', () => {
     expect([lets(a.policy, 'egress', b.labels), lets(b.policy, 'ingress', a.labels)]).toEqual([expected, expected]);
   });
 
-  it('is reached by the operators of its databases, and not from outside', () => {
+  it('is reachable by database operators but not from outside', () => {
     const { policy } = tenant('shop-web');
     expect(lets(policy, 'ingress', platform)).toBe(true);
     expect(lets(policy, 'ingress', {})).toBe(false);
     expect(lets(policy, 'egress', platform)).toBe(false);
   });
 
-  it('reaches neither Talos and etcd of the machines, nor their management controllers', () => {
+  it('cannot reach Talos, etcd or the BMCs of the machines', () => {
     const [first, ...others] = rack.machines;
     const bmc = { address: '10.9.0.1', through: 'redfish' as const };
     const machines = first === undefined ? [] : [{ ...first, bmc }, ...others];
@@ -79,7 +79,7 @@ describe('a tenant', () => {
     });
   });
 
-  it('lets its people look at whatever its services are made of', () => {
+  it('lets its users view all objects of its services', () => {
     const ordered = everyTemplate(rackWith({ with: catalog.map(({ id }) => id) }));
     const groups = ordered
       .filter(({ metadata }) => metadata.namespace?.startsWith('tenant-'))
@@ -91,9 +91,11 @@ describe('a tenant', () => {
     expect(dig(rules[0], 'verbs')).toEqual(['get', 'list', 'watch']);
   });
 
-  it('is refused where no network would keep it apart', () => {
+  it('is refused without a CNI that enforces isolation', () => {
     const flannel = { ...rack, cluster: { ...rack.cluster, cni: 'flannel' as const } };
     const spec = { ...flannel, platform: rackWith({ profile: 'none' }).platform };
-    expect(() => orderTenant({ name: 'shop', cpu: '8', memory: '32Gi' }, spec)).toThrow(/platform: has no cilium/);
+    expect(() => orderTenant({ name: 'shop', cpu: '8', memory: '32Gi' }, spec)).toThrow(
+      /platform: does not include cilium/,
+    );
   });
 });

@@ -13,24 +13,24 @@ import { tenantRoles } from './tenant-roles.ts';
 
 interface TenantWish {
   readonly name: string;
-  /** The tenant that it is inside of. */
+  /** The parent tenant. */
   readonly parent?: string;
-  /** What all its pods together may ask for. */
+  /** The quota for the total requests of its pods. */
   readonly cpu: string;
   readonly memory: string;
-  /** Of all its volumes together; no limit when left out. */
+  /** The quota for its volumes. Unlimited if omitted. */
   readonly storage?: string;
 }
 
 const rules = { cpu: processors('8'), memory: amount('32Gi', '1Gi'), storage: amount('500Gi', '1Gi') };
 
-/** A tenant as files for the repository. Fault `cluster/order-unfit` names every place that is wrong. */
+/** Renders a tenant as files for the repository. The fault `cluster/order-unfit` lists every invalid input. */
 export function orderTenant(wish: TenantWish, spec: RackSpec): Order {
   const { name, parent } = wish;
   const hasParent = parent !== undefined && isTenantPath(parent);
   const path = hasParent ? `${parent}-${name}` : name;
   const facts = platformFacts(spec, []);
-  // Other networks take policies and do nothing about them.
+  // Other CNIs accept network policies without enforcing them.
   const before = readyBefore(['cilium'], spec);
   const problems = [
     ...unless(parent === undefined || hasParent, '--parent', () => `must be ${tenantPathForm}`),
@@ -61,7 +61,7 @@ export function orderTenant(wish: TenantWish, spec: RackSpec): Order {
   };
 }
 
-/** Its namespace, and how much of the cluster it may have. */
+/** The tenant's Namespace, ResourceQuota and LimitRange. */
 function spaceOf(path: string, { cpu, memory, storage }: TenantWish): readonly KubeObject[] {
   const namespace = tenantNamespace(path);
   const inside = Object.fromEntries(lineageOf(path).map((one) => [insideLabel(one), '']));
@@ -72,7 +72,7 @@ function spaceOf(path: string, { cpu, memory, storage }: TenantWish): readonly K
       metadata: {
         name: namespace,
         labels: { 'pod-security.kubernetes.io/enforce': 'baseline', [tenantLabel]: path, ...inside },
-        // With a namespace everything in it goes.
+        // Pruning a namespace would delete everything in it.
         annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' },
       },
     },
@@ -92,7 +92,7 @@ function spaceOf(path: string, { cpu, memory, storage }: TenantWish): readonly K
       apiVersion: 'v1',
       kind: 'LimitRange',
       metadata: { name: 'tenant', namespace },
-      // A quota refuses pods that ask for nothing. No limit here: it would be that of virtual machines, too.
+      // A quota rejects pods without requests. No default limit is set, because it would also apply to VMs.
       spec: { limits: [{ type: 'Container', defaultRequest: { cpu: '50m', memory: '64Mi' } }] },
     },
   ];

@@ -2,12 +2,12 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { lineageOf, tenantNamespace } from './tenant-path.ts';
 
-/** On the namespace of every tenant: whose it is. */
+/** The label that names the tenant on its namespace. */
 export const tenantLabel = 'rackwright.dev/tenant';
-/** On the namespace of a tenant, once for itself and once for each that it is inside of. */
+/** A namespace has this label for its own tenant and for each ancestor. */
 export const insideLabel = (path: string): string => `tenant.rackwright.dev/${path}`;
 
-// Cilium's names for the namespace of a pod, and for the labels of that namespace.
+// Cilium's label keys for a pod's namespace and for that namespace's labels.
 const namespaceOfPod = 'k8s:io.kubernetes.pod.namespace';
 const labelOfNamespace = (label: string) => `k8s:io.cilium.k8s.namespace.labels.${label}`;
 
@@ -17,8 +17,9 @@ const ports = (...wanted: readonly (readonly [port: number, protocol: 'TCP' | 'U
 ];
 
 /**
- * Who speaks with the pods of a tenant. In: itself, the tenants around it, and the platform. Out: itself, the tenants inside of it, names,
- * the Kubernetes API, buckets, and the world without the machines and their management controllers. All else is refused.
+ * The network policy of a tenant. Ingress: from itself, its ancestors and the platform. Egress: to itself, its
+ * descendants, DNS, the Kubernetes API, S3, and the world except the machines and their BMCs. Everything else is
+ * denied.
  */
 export function tenantPolicy(path: string, { network, machines }: RackSpec): KubeObject {
   const namespace = tenantNamespace(path);
@@ -35,7 +36,7 @@ export function tenantPolicy(path: string, { network, machines }: RackSpec): Kub
             ...lineageOf(path).map((one) => inNamespace(tenantNamespace(one))),
             {
               matchExpressions: [
-                // Without this line it would be true of the world, too.
+                // Without this, the selector would also match external traffic.
                 { key: namespaceOfPod, operator: 'Exists' },
                 { key: labelOfNamespace(tenantLabel), operator: 'DoesNotExist' },
               ],
@@ -49,7 +50,7 @@ export function tenantPolicy(path: string, { network, machines }: RackSpec): Kub
           toEndpoints: [{ matchLabels: { [namespaceOfPod]: 'kube-system', 'k8s:k8s-app': 'kube-dns' } }],
           toPorts: ports([53, 'UDP'], [53, 'TCP']),
         },
-        // On the same machines answer Talos and etcd.
+        // Only this port, because Talos and etcd listen on the same machines.
         { toEntities: ['kube-apiserver'], toPorts: ports([6443, 'TCP']) },
         { toEndpoints: [inNamespace('seaweedfs')], toPorts: ports([8333, 'TCP']) },
         { toCIDRSet: [{ cidr: '0.0.0.0/0', except: [...new Set([network.subnet, ...controllers])] }] },

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../kube/kube-object.ts';
 import { lineageOf, tenantNamespace } from './tenant-path.ts';
 
-/** Where the objects of services are defined; those of Kubernetes itself are in its own role `view`. */
+/** The API groups of service objects. Built-in kinds are covered by the `view` ClusterRole. */
 const serviceGroups = [
   'postgresql.cnpg.io',
   'k8s.mariadb.com',
@@ -27,8 +27,9 @@ const look = ['get', 'list', 'watch'];
 const toMachines = ['console', 'vnc', 'portforward'].map((name) => `virtualmachineinstances/${name}`);
 
 /**
- * Two groups of people: `tenant-shop:view` looks, `tenant-shop:use` also reads passwords, gets into pods and machines, and starts pods anew.
- * Nobody makes anything here: that comes from the repository. Who is in a group of a tenant around it is in that of this one.
+ * RBAC for two groups. `tenant-shop:view` is read-only. `tenant-shop:use` can also read Secrets, access pods and VMs,
+ * and delete pods. Neither can create objects; those come from the repository. The groups of a parent tenant have the
+ * same access.
  */
 export function tenantRoles(path: string): readonly KubeObject[] {
   const namespace = tenantNamespace(path);

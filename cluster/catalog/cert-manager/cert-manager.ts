@@ -1,12 +1,12 @@
 import type { Component } from '../component.ts';
 
-/** The ClusterIssuer that the webhooks of other components have their certificates from. */
+/** The ClusterIssuer that issues the webhook certificates of other components. */
 export const selfSigned = { name: 'selfsigned', kind: 'ClusterIssuer' };
 
 export const certManager: Component = {
   id: 'cert-manager',
   title: 'cert-manager',
-  purpose: 'certificates for webhooks and Services',
+  purpose: 'issues certificates for webhooks and Services',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://charts.jetstack.io',
@@ -17,7 +17,7 @@ export const certManager: Component = {
   namespace: { name: 'cert-manager' },
   values: () => ({
     crds: { enabled: true, keep: true },
-    // Its own default is the port of the kubelet, too: a Service that leads to a node then meets the wrong one.
+    // The chart's default is also the kubelet's port, so a Service that routes to a node would reach the kubelet.
     webhook: { securePort: 10260 },
   }),
   config: () => [

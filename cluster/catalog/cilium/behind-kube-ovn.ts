@@ -2,8 +2,8 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import type { HelmValues } from '../component.ts';
 
 /**
- * Cilium behind Kube-OVN, which gives pods their links and addresses: these belong together, and any one that is missing leaves
- * pods without policies or without a network.
+ * Values for chaining Cilium behind Kube-OVN, which provides pod interfaces and addresses. All are required: without
+ * any one of them, pods have no network policies or no network.
  */
 export const chainedValues: HelmValues = {
   cni: { chainingMode: 'generic-veth', chainingTarget: 'kube-ovn', customConf: true, configMap: 'cni-configuration' },
@@ -20,7 +20,7 @@ export const chainedValues: HelmValues = {
 
 const daemon = { type: 'kube-ovn', server_socket: '/run/openvswitch/kube-ovn-daemon.sock' };
 
-/** What kubelets ask for the network of a pod, in this order. */
+/** The CNI plugin chain that the kubelet calls for each pod. */
 export const chainedConfig: KubeObject = {
   apiVersion: 'v1',
   kind: 'ConfigMap',

@@ -1,7 +1,7 @@
 import type { Chart, Component } from '../component.ts';
 import { chainedConfig, chainedValues } from './behind-kube-ovn.ts';
 
-/** Where each Talos node reaches whichever API server is up: there is no routing of Services before Cilium. */
+/** KubePrism, the API server load balancer on every Talos node. Services are not routed until Cilium runs. */
 const kubePrism = { k8sServiceHost: 'localhost', k8sServicePort: 7445 };
 
 export const ciliumChart: Chart = {
@@ -14,20 +14,20 @@ export const ciliumChart: Chart = {
 export const cilium: Component = {
   id: 'cilium',
   title: 'Cilium',
-  purpose: 'pod network, routing of Services, network policies',
+  purpose: 'CNI, kube-proxy replacement and network policies',
   license: 'Apache-2.0',
   chart: ciliumChart,
-  // Talos lets every pod into kube-system, and the tools of Cilium look for it there.
+  // Talos admits privileged pods in kube-system, and the Cilium tools expect it there.
   namespace: { name: 'kube-system' },
   values: ({ replicas, has }) => ({
     ...kubePrism,
     kubeProxyReplacement: true,
-    // What virtual machines send goes through no socket of their pod: without it they reach no Service, not even DNS.
+    // VM traffic bypasses the sockets of its pod. Without this, VMs cannot reach any Service, including DNS.
     ...(has('kubevirt') ? { socketLB: { hostNamespaceOnly: true } } : {}),
     ipam: { mode: 'kubernetes' },
-    // Talos has mounted it already.
+    // Talos already mounts the cgroup file system.
     cgroup: { autoMount: { enabled: false }, hostRoot: '/sys/fs/cgroup' },
-    // The chart's own, without SYS_MODULE: Talos gives nobody the right to load kernel modules.
+    // The chart's defaults without SYS_MODULE: Talos does not let any pod load kernel modules.
     securityContext: {
       capabilities: {
         ciliumAgent: [
@@ -48,9 +48,9 @@ export const cilium: Component = {
     },
     operator: { replicas: replicas(2) },
     hubble: { enabled: false },
-    // Looked at when the operator starts, and its definitions have to be there by then.
+    // Read when the operator starts, so the Gateway API CRDs must exist by then.
     gatewayAPI: { enabled: has('gateway-api') },
-    // Else it puts the file aside by which kubelets find Multus. Behind Kube-OVN it touches none.
+    // Otherwise Cilium renames the CNI config of Multus. When chained behind Kube-OVN it touches no CNI config.
     ...(has('multus') ? { cni: { exclusive: false } } : {}),
     ...(has('kube-ovn') ? chainedValues : {}),
   }),

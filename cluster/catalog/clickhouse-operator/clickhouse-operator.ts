@@ -1,13 +1,13 @@
 import type { Component } from '../component.ts';
 
-/** Which hosts may connect as each other, by what they are called in the DNS of the cluster. */
+/** A regular expression for the cluster DNS names of the ClickHouse hosts that may connect to each other. */
 const hostsIn = (dnsDomain: string) =>
   String.raw`(chi-{chi}-[^.]+\d+-\d+|clickhouse\-{chi})\.{namespace}\.svc\.${dnsDomain.replaceAll('.', String.raw`\.`)}$`;
 
 export const clickhouseOperator: Component = {
   id: 'clickhouse-operator',
   title: 'ClickHouse operator (Altinity)',
-  purpose: 'ClickHouse clusters as objects',
+  purpose: 'operator for ClickHouse clusters',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://docs.altinity.com/clickhouse-operator',
@@ -20,7 +20,7 @@ export const clickhouseOperator: Component = {
     configs: {
       files: {
         'config.yaml': {
-          // Of all namespaces.
+          // Watch all namespaces.
           watch: { namespaces: ['.*'] },
           clickhouse: { configuration: { network: { hostRegexpTemplate: hostsIn(dnsDomain) } } },
         },

@@ -4,7 +4,7 @@ import type { PlatformFacts } from '../platform-facts.ts';
 
 const namespace = 'capi-operator-system';
 
-/** Of Cluster API and of what comes with it. */
+/** The version of Cluster API core and the kubeadm provider. */
 const version = 'v1.10.1';
 
 const providersOf = ({ has }: PlatformFacts) =>
@@ -34,9 +34,9 @@ function providerObjects(facts: PlatformFacts): KubeObject[] {
 export const clusterApi: Component = {
   id: 'cluster-api',
   title: 'Cluster API',
-  purpose: 'further clusters as objects, with providers for kubeadm, Talos, Kamaji and KubeVirt',
+  purpose: 'manages tenant clusters, with providers for kubeadm, Talos, Kamaji and KubeVirt',
   license: 'Apache-2.0',
-  note: 'Its operator fetches the providers from GitHub, or from your mirror.',
+  note: 'Its operator downloads the providers from GitHub or from your mirror.',
   chart: {
     repository: 'https://kubernetes-sigs.github.io/cluster-api-operator',
     name: 'cluster-api-operator',

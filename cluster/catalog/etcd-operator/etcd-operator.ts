@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const etcdOperator: Component = {
   id: 'etcd-operator',
   title: 'etcd operator',
-  purpose: 'an etcd for each further cluster',
+  purpose: 'runs an etcd for each tenant cluster',
   license: 'Apache-2.0',
   chart: { repository: 'oci://ghcr.io/cozystack/charts', name: 'etcd-operator', version: '0.5.4' },
   namespace: { name: 'etcd-operator' },

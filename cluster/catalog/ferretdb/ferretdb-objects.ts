@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { Unquoted } from '../../services/chart/template-text.ts';
 
-/** The two are made for each other. */
+/** These two versions must match. */
 export const ferretdbImages = {
   gateway: 'ghcr.io/ferretdb/ferretdb:2.7.0',
   database: 'ghcr.io/ferretdb/postgres-documentdb:17-0.107.0-ferretdb-2.7.0',
@@ -13,11 +13,14 @@ export interface FerretdbWish {
   readonly replicas: number | Unquoted;
   readonly hasCopies: boolean | Unquoted;
   readonly storage: { readonly size: string; readonly storageClass: string };
-  /** Of each copy of the database. */
+  /** Per database replica. */
   readonly resources?: object;
 }
 
-/** What speaks to MongoDB, and its PostgreSQL: that is called `NAME-db`, and the Secret of its user `NAME-db-superuser`. */
+/**
+ * FerretDB, a MongoDB-compatible server, and its PostgreSQL cluster `NAME-db`. The credentials are in the Secret
+ * `NAME-db-superuser`.
+ */
 export function ferretdbObjects({
   name,
   namespace,
@@ -28,7 +31,7 @@ export function ferretdbObjects({
 }: FerretdbWish): KubeObject[] {
   const labels = { 'app.kubernetes.io/name': name };
   const database = `${name}-db`;
-  /** From the Secret that the operator of the database makes for its superuser. */
+  /** Reads from the superuser Secret that the database operator creates. */
   const fromSecret = (variable: string, key: string) => ({
     name: variable,
     valueFrom: { secretKeyRef: { name: `${database}-superuser`, key } },
@@ -44,16 +47,16 @@ export function ferretdbObjects({
         postgresUID: 999,
         postgresGID: 999,
         enableSuperuserAccess: true,
-        // The budget of a single copy lets no node be drained, ever.
+        // With a single replica, a PodDisruptionBudget would block every drain.
         enablePDB: hasCopies,
         storage,
-        // Else two copies on volumes of one node could be all that there are.
+        // Otherwise both replicas could end up on local volumes of the same node.
         affinity: { podAntiAffinityType: 'required' },
         ...(resources === undefined ? {} : { resources }),
         postgresql: {
           shared_preload_libraries: ['pg_cron', 'pg_documentdb_core', 'pg_documentdb'],
           parameters: { 'cron.database_name': 'postgres' },
-          // The scheduler inside of the database connects like that.
+          // pg_cron connects this way.
           pg_hba: ['host postgres postgres localhost trust'],
         },
         bootstrap: { initdb: { postInitSQL: ['CREATE EXTENSION IF NOT EXISTS documentdb CASCADE;'] } },

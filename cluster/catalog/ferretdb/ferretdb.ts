@@ -6,7 +6,7 @@ const namespace = 'ferretdb';
 export const ferretdb: Component = {
   id: 'ferretdb',
   title: 'FerretDB',
-  purpose: 'what speaks to MongoDB, on PostgreSQL',
+  purpose: 'MongoDB-compatible database on PostgreSQL',
   license: 'Apache-2.0',
   namespace: { name: namespace },
   objects: ({ replicas }) =>

@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const fluentBit: Component = {
   id: 'fluent-bit',
   title: 'Fluent Bit',
-  purpose: 'brings the logs of all pods to Loki',
+  purpose: 'ships pod logs to Loki',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://fluent.github.io/helm-charts',

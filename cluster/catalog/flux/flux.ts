@@ -3,13 +3,16 @@ import type { Component } from '../component.ts';
 
 const version = 'v2.9.4';
 
-/** It applies all others, so it is no layer and in no list to choose from: `up` applies the copy of its manifest that the rack file names. */
+/**
+ * Flux applies all other components, so it is not a layer and cannot be selected. `up` applies the manifest that the
+ * rack file names.
+ */
 export const flux = {
   id: 'flux',
   title: 'Flux CD',
-  purpose: 'installs all others, and keeps them as they are written',
+  purpose: 'installs and reconciles all other components',
   license: 'Apache-2.0',
-  note: '`up` applies the file that `flux.manifest` names, of 2.8 or newer. It cannot be left out.',
+  note: '`up` applies the file set in `flux.manifest` (Flux 2.8 or newer). It cannot be removed.',
   manifest: {
     url: `https://github.com/fluxcd/flux2/releases/download/${version}/install.yaml`,
     version,

@@ -4,7 +4,10 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { deploymentReadiness } from '../../kube/readiness.ts';
 import { flux } from './flux.ts';
 
-/** A line for Flux while a controller of it is not ready: its objects then go on saying what they said last. */
+/**
+ * Returns a status line for Flux while one of its controllers is not ready. The status of Flux objects is stale in that
+ * case.
+ */
 export async function readStoppedFlux(
   client: Pick<KubeClient, 'list'>,
   signal?: AbortSignal,

@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const gatewayApi: Component = {
   id: 'gateway-api',
   title: 'Gateway API',
-  purpose: 'the definitions by which Services are reached from outside',
+  purpose: 'CRDs for exposing Services outside the cluster',
   license: 'Apache-2.0',
   manifest: {
     url: 'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.5.1/experimental-install.yaml',

@@ -7,7 +7,7 @@ const apiVersion = 'grafana.integreatly.org/v1beta1';
 const namespace = 'grafana';
 const labels = { dashboards: 'platform' };
 
-/** A source of data by the type that Grafana knows it as. */
+/** A data source of the given Grafana type. */
 const datasource = (type: string, url: string): KubeObject => ({
   apiVersion,
   kind: 'GrafanaDatasource',
@@ -18,9 +18,9 @@ const datasource = (type: string, url: string): KubeObject => ({
 export const grafana: Component = {
   id: 'grafana',
   title: 'Grafana',
-  purpose: 'dashboards, which are objects, too',
+  purpose: 'dashboards, managed as custom resources',
   license: 'AGPL-3.0-only',
-  note: 'The password of `admin` is in the Secret grafana-admin-credentials.',
+  note: 'The `admin` password is in the Secret grafana-admin-credentials.',
   chart: { repository: 'oci://ghcr.io/grafana/helm-charts', name: 'grafana-operator', version: 'v5.13.0' },
   namespace: { name: namespace },
   config: ({ has, dnsDomain }) => [
@@ -33,7 +33,7 @@ export const grafana: Component = {
   after: ['victoria-metrics', 'loki'],
   images: [
     'ghcr.io/grafana/grafana-operator:v5.13.0',
-    // The operator's choice: controllers/config/operator_constants.go.
+    // The operator's default, from controllers/config/operator_constants.go.
     'docker.io/grafana/grafana:10.4.3',
   ],
 };

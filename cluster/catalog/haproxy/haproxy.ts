@@ -3,9 +3,9 @@ import type { Component } from '../component.ts';
 export const haproxy: Component = {
   id: 'haproxy',
   title: 'HAProxy',
-  purpose: 'a TCP and HTTP load balancer of your own configuration',
+  purpose: 'general-purpose TCP and HTTP load balancer',
   license: 'GPL-2.0-or-later',
-  note: 'Its configuration is yours: `platform.values.haproxy.config`.',
+  note: 'Configure it in `platform.values.haproxy.config`.',
   chart: {
     repository: 'https://haproxytech.github.io/helm-charts',
     name: 'haproxy',

@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const ingressNginx: Component = {
   id: 'ingress-nginx',
   title: 'Ingress NGINX',
-  purpose: 'HTTP from outside, by Ingress objects',
+  purpose: 'Ingress controller for external HTTP traffic',
   license: 'Apache-2.0',
   upstream: 'retired',
   chart: {
@@ -17,7 +17,7 @@ export const ingressNginx: Component = {
     controller: {
       replicaCount: replicas(2),
       ingressClassResource: { default: true },
-      // Without an address that somebody gives it, it would wait for one for ever.
+      // Without an address pool, a LoadBalancer Service would stay pending forever.
       service: { type: has('metallb') && serviceAddresses.length > 0 ? 'LoadBalancer' : 'NodePort' },
     },
   }),

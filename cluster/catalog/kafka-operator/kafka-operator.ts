@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const kafkaOperator: Component = {
   id: 'kafka-operator',
   title: 'Kafka (Strimzi)',
-  purpose: 'Kafka clusters as objects',
+  purpose: 'operator for Kafka clusters',
   license: 'Apache-2.0',
   chart: {
     repository: 'oci://quay.io/strimzi-helm',

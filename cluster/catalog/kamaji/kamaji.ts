@@ -5,10 +5,10 @@ const version = '26.3.6-edge';
 export const kamaji: Component = {
   id: 'kamaji',
   title: 'Kamaji',
-  purpose: 'control planes of further clusters, as pods',
+  purpose: 'runs the control planes of tenant clusters as pods',
   license: 'Apache-2.0',
-  note: 'For a mirror, pack its chart with `--version`.',
-  // Its Helm repository has only a chart that goes on changing under one version.
+  note: 'For a mirror, package its chart with `--version`.',
+  // From git, because its Helm repository keeps changing the chart under a single version.
   chart: {
     repository: 'https://github.com/clastix/kamaji',
     folder: 'charts/kamaji',
@@ -19,13 +19,13 @@ export const kamaji: Component = {
   namespace: { name: 'kamaji-system' },
   values: ({ replicas }) => ({
     replicaCount: replicas(2),
-    // At every tag the chart names `latest`.
+    // The chart defaults to `latest` at every tag.
     image: { tag: version, pullPolicy: 'IfNotPresent' },
-    // A cluster has an etcd of its own, which the etcd operator runs.
+    // Each cluster has its own etcd, run by the etcd operator.
     'kamaji-etcd': { deploy: false },
     defaultDatastoreName: '',
     telemetry: { disabled: true },
-    // It is killed for want of memory with the 100Mi of the chart.
+    // It is OOM-killed with the chart's limit of 100Mi.
     resources: { limits: { memory: '512Mi' } },
   }),
   needs: ['cert-manager'],

@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const kubeStateMetrics: Component = {
   id: 'kube-state-metrics',
   title: 'kube-state-metrics',
-  purpose: 'the state of Kubernetes objects as metrics',
+  purpose: 'metrics on the state of Kubernetes objects',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://prometheus-community.github.io/helm-charts',

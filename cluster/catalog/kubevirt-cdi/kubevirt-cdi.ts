@@ -5,7 +5,7 @@ const version = 'v1.64.0';
 export const kubevirtCdi: Component = {
   id: 'kubevirt-cdi',
   title: 'Containerized Data Importer',
-  purpose: 'disks of virtual machines from images',
+  purpose: 'imports images into virtual machine disks',
   license: 'Apache-2.0',
   manifest: {
     url: `https://github.com/kubevirt/containerized-data-importer/releases/download/${version}/cdi-operator.yaml`,

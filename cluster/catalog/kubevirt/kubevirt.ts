@@ -8,7 +8,7 @@ export const kubevirt: Component = {
   title: 'KubeVirt',
   purpose: 'virtual machines, with instance types',
   license: 'Apache-2.0',
-  note: 'The machines need VT-x or AMD-V, switched on in their firmware.',
+  note: 'The machines need VT-x or AMD-V enabled in their firmware.',
   manifest: {
     url: `https://github.com/kubevirt/kubevirt/releases/download/${version}/kubevirt-operator.yaml`,
     version,
@@ -40,7 +40,7 @@ export const kubevirt: Component = {
             path: '/etc/cri/conf.d/20-customization.part',
             op: 'create',
             permissions: 0o644,
-            // Without it a virtual machine may not open a disk that is a block device.
+            // Without this, a virtual machine cannot open a disk that is a block device.
             content: '[plugins."io.containerd.cri.v1.runtime"]\n  device_ownership_from_security_context = true\n',
           },
         ],

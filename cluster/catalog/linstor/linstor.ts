@@ -6,7 +6,7 @@ import { storageClasses } from './storage-classes.ts';
 export const linstor: Component = {
   id: 'linstor',
   title: 'LINSTOR and DRBD (Piraeus)',
-  purpose: 'volumes with copies on several nodes',
+  purpose: 'volumes replicated across nodes',
   license: 'Apache-2.0',
   chart: { repository: 'oci://ghcr.io/piraeusdatastore/piraeus-operator', name: 'piraeus', version: '2.10.2' },
   namespace: { name: 'piraeus-datastore', privileged: true },
@@ -19,7 +19,7 @@ export const linstor: Component = {
     extensions: ['siderolabs/drbd'],
     config: {
       machine: {
-        // When a node comes back, all of its volumes connect at once.
+        // When a node comes back, all of its volumes reconnect at once.
         sysctls: {
           'net.ipv4.tcp_orphan_retries': '3',
           'net.ipv4.tcp_fin_timeout': '30',
@@ -29,7 +29,7 @@ export const linstor: Component = {
         },
         kernel: {
           modules: [
-            // DRBD would call a helper that Talos does not have, and wait for it.
+            // Otherwise DRBD waits for a user-mode helper that Talos does not have.
             { name: 'drbd', parameters: ['usermode_helper=disabled'] },
             { name: 'drbd_transport_tcp' },
             { name: 'dm-thin-pool' },
@@ -62,11 +62,14 @@ const cluster: KubeObject = {
   apiVersion: 'piraeus.io/v1',
   kind: 'LinstorCluster',
   metadata: { name: 'linstorcluster' },
-  // Else a control plane that runs no workloads gets no satellite, and its disks no pool.
+  // Otherwise a control plane that runs no workloads gets no satellite, and its disks no pool.
   spec: { tolerations: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' }] },
 };
 
-/** Talos has neither systemd nor kernel headers, and its /etc cannot be written: what wants them would wait for ever. */
+/**
+ * Removes what needs systemd, kernel headers or a writable /etc. Talos has none of these, so the pods would never
+ * start.
+ */
 const satellitesOnTalos: KubeObject = {
   apiVersion: 'piraeus.io/v1',
   kind: 'LinstorSatelliteConfiguration',
@@ -74,7 +77,7 @@ const satellitesOnTalos: KubeObject = {
   spec: {
     podTemplate: {
       spec: {
-        // Copies go on being exchanged while the pod network is replaced.
+        // Replication continues while the CNI is being replaced.
         hostNetwork: true,
         initContainers: ['drbd-shutdown-guard', 'drbd-module-loader'].map((name) => ({ name, $patch: 'delete' })),
         volumes: [

@@ -8,7 +8,7 @@ it.each([
   [1, undefined],
   [2, '2'],
   [9, '3'],
-])('with disks for data on %i machines a volume is wished on %s of them', (storageNodes, copies) => {
+])('with data disks on %i machines, a volume gets %s replicas', (storageNodes, copies) => {
   const [replicated] = storageClasses({ storageNodes, pools: [], copies: 3 });
   expect(dig(replicated, 'parameters', 'linstor.csi.linbit.com/autoPlace')).toBe(copies);
 });
@@ -18,7 +18,7 @@ it.each([
   [3, ['a', 'b', 'c', undefined], undefined],
   [4, ['a', 'b', 'c', 'c'], undefined],
   [2, ['a', 'a', 'b', 'b'], undefined],
-])('%i copies on machines in the racks %j are kept apart by %s', (replicas, racks, label) => {
+])('%i replicas on machines in racks %j are spread by %s', (replicas, racks, label) => {
   const spec = rackWith({});
   const machines = racks.map((rack) => ({ ...spec.machines[0]!, storage: [{ model: 'a' }], failureDomain: { rack } }));
   const [replicated] = storageClasses(

@@ -7,9 +7,9 @@ import { storageClass } from '../storage/storage-class.ts';
 const driver = 'linstor.csi.linbit.com';
 
 /**
- * Two for each pool. `replicated` has its copies on no more nodes than have disks for it: others would be waited for for ever.
- * Where that is one node it is there too, for others name it.
- * `local` is for what copies its data itself. A volume without a majority of its copies waits: it neither answers nor lies.
+ * Two StorageClasses per pool. `replicated` asks for no more replicas than there are nodes with the pool, or volumes
+ * would stay Pending. It exists even with one node, because other components refer to it. `local` is for workloads that
+ * replicate their own data. A volume without quorum suspends I/O rather than returning errors or stale data.
  */
 export const storageClasses = ({
   storageNodes,
@@ -40,7 +40,7 @@ function classesOf(
     [`${driver}/layerList`]: 'drbd storage',
     [`${driver}/autoPlace`]: String(Math.min(copies, nodes)),
     [`${driver}/allowRemoteVolumeAccess`]: 'true',
-    // LINSTOR makes no volume against this rule, and the tie-breaker of two copies needs a third domain.
+    // LINSTOR never violates this rule, and the tie-breaker of two replicas needs a third failure domain.
     ...(zones >= Math.max(copies, 3) && { [`${driver}/replicasOnDifferent`]: 'topology.kubernetes.io/zone' }),
     ...property('auto-quorum', 'suspend-io'),
     ...property('Resource/on-no-data-accessible', 'suspend-io'),

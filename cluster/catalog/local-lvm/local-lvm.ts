@@ -5,9 +5,9 @@ import { localClass } from '../storage/local-class.ts';
 export const localLvm: Component = {
   id: 'local-lvm',
   title: 'OpenEBS Local PV LVM',
-  purpose: 'volumes on one node in pools of LVM, without LINSTOR',
+  purpose: 'node-local volumes in LVM pools, without LINSTOR',
   license: 'Apache-2.0',
-  // From 1.8 on it deletes a thin pool with its last volume, and makes the next one small and without a mirror.
+  // From 1.8 on it deletes a thin pool with its last volume, and recreates it small and unmirrored.
   chart: {
     repository: 'https://openebs.github.io/lvm-localpv',
     name: 'lvm-localpv',
@@ -18,7 +18,7 @@ export const localLvm: Component = {
   values: () => ({
     analytics: { enabled: false },
     crds: { csi: { volumeSnapshots: { enabled: false } } },
-    // It would count what is free beside a thin pool, which is nothing.
+    // It would report the free space outside the thin pool, which is zero.
     storageCapacity: false,
   }),
   objects: ({ pools }) =>

@@ -5,7 +5,7 @@ import { localClass } from '../storage/local-class.ts';
 export const localZfs: Component = {
   id: 'local-zfs',
   title: 'OpenEBS Local PV ZFS',
-  purpose: 'volumes on one node in pools of ZFS, without LINSTOR',
+  purpose: 'node-local volumes in ZFS pools, without LINSTOR',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://openebs.github.io/zfs-localpv',
@@ -17,7 +17,7 @@ export const localZfs: Component = {
   values: () => ({
     analytics: { enabled: false },
     crds: { csi: { volumeSnapshots: { enabled: false } } },
-    // Talos has no /home, and its extension puts the tools here.
+    // Talos has no /home, and its ZFS extension installs the tools here.
     zfsNode: { encrKeysDir: '/var/openebs/keys' },
     zfs: { bin: '/usr/local/sbin/zfs' },
   }),

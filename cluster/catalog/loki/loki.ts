@@ -2,13 +2,13 @@ import type { Component } from '../component.ts';
 
 const namespace = 'loki';
 
-/** Where logs are read and written. */
+/** The URL for reading and writing logs. */
 export const logsUrl = (dnsDomain: string): string => `http://loki-gateway.${namespace}.svc.${dnsDomain}`;
 
 export const loki: Component = {
   id: 'loki',
   title: 'Loki',
-  purpose: 'logs of all pods',
+  purpose: 'stores pod logs',
   license: 'AGPL-3.0-only',
   chart: {
     repository: 'oci://ghcr.io/grafana-community/helm-charts',
@@ -19,7 +19,7 @@ export const loki: Component = {
   namespace: { name: namespace },
   values: ({ dnsDomain }) => ({
     deploymentMode: 'Monolithic',
-    // One, whose volume is replicated: several would need an object store.
+    // One replica on a replicated volume. More would need an object store.
     singleBinary: { replicas: 1, persistence: { size: '20Gi' } },
     read: { replicas: 0 },
     write: { replicas: 0 },
@@ -41,9 +41,9 @@ export const loki: Component = {
         ],
       },
     },
-    // Two of its pods share no node, so on a single one the next would never start.
+    // Its pods have anti-affinity, so a rolling update would never finish on a single node.
     gateway: { deploymentStrategy: { type: 'Recreate' } },
-    // The chart asks for nearly 10 GiB.
+    // The chart's default requests nearly 10 GiB.
     chunksCache: { allocatedMemory: 512 },
   }),
   needs: ['storage'],

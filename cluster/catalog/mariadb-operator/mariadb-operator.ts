@@ -4,7 +4,7 @@ import type { Component } from '../component.ts';
 export const mariadbOperator: Component = {
   id: 'mariadb-operator',
   title: 'MariaDB operator',
-  purpose: 'MariaDB (MySQL) servers as objects',
+  purpose: 'operator for MariaDB (MySQL) servers',
   license: 'MIT',
   chart: {
     repository: 'https://helm.mariadb.com/mariadb-operator',

@@ -5,7 +5,7 @@ const namespace = 'metallb-system';
 export const metallb: Component = {
   id: 'metallb',
   title: 'MetalLB',
-  purpose: 'addresses for Services of type LoadBalancer',
+  purpose: 'assigns addresses to LoadBalancer Services',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://metallb.github.io/metallb',
@@ -15,9 +15,9 @@ export const metallb: Component = {
   },
   namespace: { name: namespace, privileged: true },
   values: () => ({
-    // Only for BGP.
+    // Only needed for BGP.
     frrk8s: { enabled: false },
-    // Talos labels control planes so that nobody announces addresses there: in a small rack there is nobody else.
+    // Talos labels control planes as excluded from load balancers, but a small rack has no other nodes.
     speaker: { ignoreExcludeLB: true },
   }),
   config: ({ serviceAddresses }) =>

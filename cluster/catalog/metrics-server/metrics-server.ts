@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const metricsServer: Component = {
   id: 'metrics-server',
   title: 'Metrics server',
-  purpose: 'what `kubectl top` and autoscalers ask',
+  purpose: 'resource metrics for `kubectl top` and autoscalers',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://kubernetes-sigs.github.io/metrics-server',
@@ -12,7 +12,7 @@ export const metricsServer: Component = {
     digest: 'e904ffa2fe33c429e12cac8aa013ba38f42d944e315d060e94230a53b98985cf',
   },
   namespace: { name: 'kube-system' },
-  // Talos has kubelets sign their own certificates unless somebody approves others.
+  // On Talos, kubelet serving certificates are self-signed unless a CSR approver is installed.
   values: () => ({ args: ['--kubelet-insecure-tls'] }),
   needs: ['network'],
   images: ['registry.k8s.io/metrics-server/metrics-server:v0.7.2'],

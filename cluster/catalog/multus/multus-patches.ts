@@ -14,19 +14,21 @@ const settings = {
   socketDir: '/host/run/multus/',
 };
 
-/** Else it takes the first file that is there: on a new node that of Kube-OVN, whose pods no policy holds. */
+/**
+ * Otherwise Multus picks the first CNI config. On a new node that is Kube-OVN's, whose pods bypass network policies.
+ */
 const behindCilium = { multusMasterCNI: '05-cilium.conflist' };
 
-/** Every new pod gets its network through Multus: as its project ships it, none would. */
+/** Patches for Talos. Every new pod gets its network through Multus, and the upstream manifest would break that. */
 export const patches = ({ has }: PlatformFacts): readonly ManifestPatch[] => [
-  // Where Talos has the network namespaces of pods.
+  // The path of pod network namespaces on Talos.
   patch('DaemonSet', {
     apiVersion: 'apps/v1',
     kind: 'DaemonSet',
     metadata: { name: 'kube-multus-ds' },
     spec: { template: { spec: { volumes: [{ name: 'host-run-netns', hostPath: { path: '/var/run/netns/' } }] } } },
   }),
-  // Within its own limit of 50Mi it is killed when many pods start at once.
+  // With the upstream limit of 50Mi it is OOM-killed when many pods start at once.
   patch('DaemonSet', [
     {
       op: 'add',

@@ -10,19 +10,19 @@ export const natsChart: Chart = {
 export const nats: Component = {
   id: 'nats',
   title: 'NATS',
-  purpose: 'messages, kept by JetStream',
+  purpose: 'messaging, with JetStream persistence',
   license: 'Apache-2.0',
   chart: natsChart,
   namespace: { name: 'nats' },
   values: ({ dnsDomain, voters }) => ({
     config: {
-      // The domain has no effect without the full name.
+      // The cluster domain has no effect without useFQDN.
       cluster: {
         enabled: voters > 1,
         replicas: voters,
         routeURLs: { useFQDN: true, k8sClusterDomain: dnsDomain },
       },
-      // It copies its messages itself.
+      // JetStream replicates its own data.
       jetstream: { enabled: true, fileStore: { pvc: { size: '10Gi', storageClassName: 'local' } } },
     },
   }),

@@ -1,10 +1,10 @@
 import type { Component } from '../component.ts';
 
-/** The gate behind which pods have a network: CoreDNS runs on it, and is the first that does. */
+/** The gate that opens once the pod network works. It watches CoreDNS, the first workload that needs that network. */
 export const network: Component = {
   id: 'network',
   title: 'Network ready',
-  purpose: 'gate: pods reach each other, and names are answered',
+  purpose: 'gate: the pod network and DNS work',
   objects: ({ dnsDomain, podSubnet, serviceSubnet }) => [
     {
       apiVersion: 'v1',

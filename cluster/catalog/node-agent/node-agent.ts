@@ -4,8 +4,8 @@ import type { Component } from '../component.ts';
 export const nodeAgent: Component = {
   id: 'node-agent',
   title: 'Node agent',
-  purpose: 'keeps the image of `nodeAgent` on every node, for the day on which its registry is down',
-  note: 'Comes by itself where the rack file has `nodeAgent`.',
+  purpose: 'keeps the `nodeAgent` image cached on every node in case its registry is down',
+  note: 'Added automatically when the rack file sets `nodeAgent`.',
   objects: ({ agentImage }) => (agentImage === undefined ? [] : [keeper(agentImage)]),
   after: ['network'],
   images: [],
@@ -14,7 +14,10 @@ export const nodeAgent: Component = {
 const name = 'rackwright-node-agent-image';
 const labels = { 'app.kubernetes.io/name': name };
 
-/** A kubelet never clears away the image of a container that runs. Rights are for the pods of orders alone. */
+/**
+ * An idle DaemonSet: the kubelet never garbage-collects the image of a running container. It is unprivileged; only the
+ * pods that run commands have privileges.
+ */
 const keeper = (image: string): KubeObject => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',

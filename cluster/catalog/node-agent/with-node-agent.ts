@@ -1,7 +1,7 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { nodeAgent } from './node-agent.ts';
 
-/** The rack file with the node agent in its platform, where it names the image and has a profile of ours. */
+/** Adds the node agent to the platform if the rack file sets its image and uses a built-in profile. */
 export function withNodeAgent(spec: RackSpec): RackSpec {
   const { platform } = spec;
   if (spec.nodeAgent === undefined || platform === undefined) return spec;

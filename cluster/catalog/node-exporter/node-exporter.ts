@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const nodeExporter: Component = {
   id: 'node-exporter',
   title: 'Node exporter',
-  purpose: 'disks, memory and links of the machines as metrics',
+  purpose: 'disk, memory and network metrics of the machines',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://prometheus-community.github.io/helm-charts',

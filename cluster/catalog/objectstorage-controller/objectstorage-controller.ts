@@ -5,9 +5,9 @@ const commit = 'f75d47509dae3e4ed0fd18ce0a60474b78e8d29b';
 export const objectstorageController: Component = {
   id: 'objectstorage-controller',
   title: 'Container Object Storage Interface',
-  purpose: 'buckets as objects, which SeaweedFS makes',
+  purpose: 'bucket API, served by SeaweedFS',
   license: 'Apache-2.0',
-  note: 'Its image has no release: it lies in a registry for tests, which drops old ones.',
+  note: 'Its image has no release. It is in a staging registry that deletes old images.',
   manifest: {
     url: `https://github.com/kubernetes-sigs/container-object-storage-interface?ref=${commit}`,
     version: 'v0.2.2',

@@ -1,16 +1,16 @@
 import type { Component } from '../component.ts';
 
 const namespace = 'oncall';
-/** Made by the operator: nothing that is secret can lie in a repository. */
+/** The operator must create this Secret, because secrets cannot be stored in the repository. */
 const secret = 'oncall';
 
 export const oncall: Component = {
   id: 'oncall',
   title: 'Grafana OnCall',
-  purpose: 'who is called when something is wrong',
+  purpose: 'on-call schedules and alert escalation',
   license: 'AGPL-3.0-only',
   upstream: 'archived',
-  note: 'Make a Secret `oncall` in the namespace `oncall` with `secretKey`, `mirageSecretKey` and `password`, each long and random.',
+  note: 'Create a Secret `oncall` in the namespace `oncall` with long random values for `secretKey`, `mirageSecretKey` and `password`.',
   chart: {
     repository: 'https://grafana.github.io/helm-charts',
     name: 'oncall',
@@ -20,9 +20,9 @@ export const oncall: Component = {
   namespace: { name: namespace },
   values: ({ dnsDomain }) => ({
     base_url: `oncall-engine.${namespace}.svc.${dnsDomain}:8080`,
-    // It would have that address for its host, and no host has a port.
+    // The Ingress would use base_url as its host, and a host cannot include a port.
     ingress: { enabled: false },
-    // What the chart would bring has images that nobody publishes any more.
+    // The bundled subcharts use images that are no longer published.
     'ingress-nginx': { enabled: false },
     'cert-manager': { enabled: false },
     mariadb: { enabled: false },
@@ -51,7 +51,7 @@ export const oncall: Component = {
         instances: replicas(2),
         storage: { size: '10Gi', storageClass: 'local' },
         affinity: { podAntiAffinityType: 'required' },
-        // The budget of a single copy lets no node be drained, ever.
+        // With a single replica, a PodDisruptionBudget would block every drain.
         enablePDB: replicas(2) > 1,
       },
     },

@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const postgresOperator: Component = {
   id: 'postgres-operator',
   title: 'PostgreSQL (CloudNativePG)',
-  purpose: 'PostgreSQL clusters as objects',
+  purpose: 'operator for PostgreSQL clusters',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://cloudnative-pg.github.io/charts',

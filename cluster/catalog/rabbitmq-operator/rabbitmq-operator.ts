@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const rabbitmqOperator: Component = {
   id: 'rabbitmq-operator',
   title: 'RabbitMQ operator',
-  purpose: 'RabbitMQ clusters as objects',
+  purpose: 'operator for RabbitMQ clusters',
   license: 'MPL-2.0',
   manifest: {
     url: 'https://github.com/rabbitmq/cluster-operator/releases/download/v2.9.0/cluster-operator.yml',

@@ -3,13 +3,13 @@ import type { Component } from '../component.ts';
 export const rabbitmqTopology: Component = {
   id: 'rabbitmq-topology',
   title: 'RabbitMQ topology operator',
-  purpose: 'users, queues and permissions of RabbitMQ as objects',
+  purpose: 'manages RabbitMQ users, queues and permissions',
   license: 'MPL-2.0',
   manifest: {
     url: 'https://github.com/rabbitmq/messaging-topology-operator/releases/download/v1.14.2/messaging-topology-operator-with-certmanager.yaml',
     version: '1.14.2',
     changes: {
-      // It is that of the other operator, which has it in its manifest, too.
+      // The namespace belongs to rabbitmq-operator, whose manifest also contains it.
       patches: () => [
         {
           target: { kind: 'Namespace' },

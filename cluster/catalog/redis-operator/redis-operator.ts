@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const redisOperator: Component = {
   id: 'redis-operator',
   title: 'Redis operator (Spotahome)',
-  purpose: 'Redis with failover as objects',
+  purpose: 'operator for Redis with failover',
   license: 'Apache-2.0',
   upstream: 'dormant',
   chart: {
@@ -13,14 +13,14 @@ export const redisOperator: Component = {
     digest: 'dabb00778eae3b28286cb58b83195ac594e42fb57fbbf2999e4e7c87d4f45558',
     skipsDefinitions: true,
   },
-  // What the chart has in its place is a template that nobody renders.
+  // The CRD in the chart is a template that Helm never renders.
   manifest: {
     url: 'https://raw.githubusercontent.com/spotahome/redis-operator/9d40a78205784bc6fe0a004881b620c74bcf053f/manifests/databases.spotahome.com_redisfailovers.yaml',
     version: 'v1.3.0-rc1',
     digest: '3ec4302d23fb8a7000cdbe4fe6baa98957d776b2e773bc540359c861a12d5ee7',
   },
   namespace: { name: 'redis-operator' },
-  // The image that the chart names was never released.
+  // The chart's default image was never released.
   values: () => ({ image: { tag: 'v1.3.0-rc1' } }),
   needs: ['network'],
   images: ['quay.io/spotahome/redis-operator:v1.3.0-rc1'],

@@ -1,14 +1,14 @@
 import type { Component } from '../component.ts';
 
-/** On a volume that is replicated already. */
+/** A claim on a replicated volume. */
 const onVolume = (size: string) => ({ type: 'persistentVolumeClaim', size, storageClass: 'replicated' });
 
 export const seaweedfs: Component = {
   id: 'seaweedfs',
   title: 'SeaweedFS',
-  purpose: 'buckets, by S3',
+  purpose: 'S3-compatible object storage',
   license: 'Apache-2.0',
-  note: 'It asks for no keys before the first bucket is ordered.',
+  note: 'It requires no authentication until the first bucket is created.',
   chart: {
     repository: 'https://seaweedfs.github.io/seaweedfs/helm',
     name: 'seaweedfs',
@@ -21,11 +21,11 @@ export const seaweedfs: Component = {
     global: { seaweedfs: { enableSecurity: true } },
     master: { replicas: voters, data: onVolume('1Gi'), logs: { type: '' } },
     volume: { replicas: replicas(2), dataDirs: [{ name: 'data', maxVolumes: 0, ...onVolume('50Gi') }] },
-    // It alone knows which file is where, in a database in its volume, which two of them could not share.
+    // One replica: the filer keeps the file metadata in an embedded database that two replicas could not share.
     filer: { replicas: 1, data: onVolume('5Gi'), logs: { type: '' } },
-    // Not `enableAuth`: with keys in a file it would not hear of those that are made for buckets.
+    // No `enableAuth`: with static credentials it would ignore the keys that are created for buckets.
     s3: { enabled: true, replicas: replicas(2), logs: { type: '' } },
-    // The chart would tell the owner of a bucket HTTPS and port 443, where nobody answers.
+    // The chart's default endpoint uses HTTPS on port 443, where nothing listens.
     cosi: { enabled: has('objectstorage-controller'), endpoint: `http://seaweedfs-s3.seaweedfs.svc.${dnsDomain}:8333` },
   }),
   needs: ['storage'],

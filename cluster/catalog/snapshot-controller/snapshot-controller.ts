@@ -4,7 +4,7 @@ import type { Component } from '../component.ts';
 export const snapshotController: Component = {
   id: 'snapshot-controller',
   title: 'Snapshot controller',
-  purpose: 'snapshots of volumes',
+  purpose: 'CSI volume snapshots',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://piraeus.io/helm-charts',

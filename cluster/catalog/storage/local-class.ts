@@ -4,7 +4,10 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import type { PoolFacts } from '../platform-facts.ts';
 import { storageClass } from './storage-class.ts';
 
-/** Volumes in a pool without LINSTOR. Their pods are sent only to machines that have it, once all of those are known by name. */
+/**
+ * A StorageClass for a pool without LINSTOR. Once all machines with the pool are known by name, pods are scheduled only
+ * to those.
+ */
 export const localClass = (
   { name, nodes, machines }: PoolFacts,
   driver: string,

@@ -8,8 +8,8 @@ export interface StaleClass {
 }
 
 /**
- * The StorageClasses among these objects that the cluster lacks, or has as `up` made them for other machines and pools.
- * One that somebody else has made is his.
+ * Finds the StorageClasses that the cluster lacks, or that `up` created for different machines or pools. Classes
+ * created by others are left alone.
  */
 export async function findStaleClasses(
   objects: readonly KubeObject[],

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 
-/** A StorageClass that Flux makes anew when it changes. */
+/** A StorageClass that Flux recreates when it changes. */
 export const storageClass = (
   { name, driver, isDefault = false }: { readonly name: string; readonly driver: string; readonly isDefault?: boolean },
   parameters: Readonly<Record<string, string>>,
@@ -11,7 +11,7 @@ export const storageClass = (
   metadata: {
     name,
     annotations: {
-      // Parameters cannot change, and with the second machine they do. Volumes keep what they were made with.
+      // Parameters are immutable, but they change when a second machine is added. Existing volumes keep theirs.
       'kustomize.toolkit.fluxcd.io/force': 'enabled',
       ...(isDefault ? { 'storageclass.kubernetes.io/is-default-class': 'true' } : {}),
     },

@@ -5,10 +5,13 @@ import { linstor } from '../linstor/linstor.ts';
 
 const modules = (...names: string[]) => ({ machine: { kernel: { modules: names.map((name) => ({ name })) } } });
 
-/** Talos starts every volume group that it finds, also one that a virtual machine has made inside of a volume, and then holds that open. */
+/**
+ * An LVM filter. Without it Talos activates every volume group that it finds, including those of VMs inside volumes,
+ * and holds them open.
+ */
 const lvmFilter = {
   path: '/etc/lvm/lvm.conf',
-  // `create` outside of /var fails the boot, and EtcFileConfig of Talos 1.14 refuses this path.
+  // `create` outside /var fails the boot, and EtcFileConfig in Talos 1.14 rejects this path.
   op: 'overwrite',
   permissions: 0o644,
   content: `backup {
@@ -22,8 +25,8 @@ devices {
 };
 
 /**
- * What the pools of a rack ask of its machines, beside what these components of its platform do. Nothing for a rack that only protects
- * disks by bare selectors.
+ * Lists what the pools require of the machines, beyond the needs of these components. Empty for a rack that uses bare
+ * selectors only to protect disks.
  */
 export function storageNeeds(spec: RackSpec, components: readonly Pick<Component, 'id'>[]): readonly NodeNeeds[] {
   const owners = [...spec.machines, ...Object.values(spec.classes ?? {})];

@@ -1,10 +1,13 @@
 import type { Component } from '../component.ts';
 
-/** The gate behind which volumes can be had: one is, and stays, so that the gate closes again when they cannot. */
+/**
+ * The gate that opens once volumes can be provisioned. Its test PVC is kept, so the gate closes again if that is no
+ * longer Bound.
+ */
 export const storage: Component = {
   id: 'storage',
   title: 'Storage ready',
-  purpose: 'gate: a volume was made',
+  purpose: 'gate: a volume can be provisioned',
   objects: () => [
     {
       apiVersion: 'v1',

@@ -2,13 +2,15 @@ import type { Component } from '../component.ts';
 
 const namespace = 'example';
 
-/** To be copied, and in no platform. Take out the keys that yours has no use for; `component.ts` has these and the rarer ones. */
+/**
+ * A template to copy; no platform includes it. Remove the keys that you do not need. `component.ts` documents all keys.
+ */
 export const template: Component = {
   id: 'template',
   title: 'Example',
-  purpose: 'what an operator gets by it',
+  purpose: 'what it provides to the operator',
   license: 'Apache-2.0',
-  // The digest stands beside the version in the index.yaml of its repository.
+  // The digest is listed next to the version in the repository's index.yaml.
   chart: { repository: 'https://charts.example.org', name: 'example', version: '1.0.0', digest: '0'.repeat(64) },
   namespace: { name: namespace },
   values: ({ replicas, dnsDomain }) => ({ replicaCount: replicas(2), clusterDomain: dnsDomain }),

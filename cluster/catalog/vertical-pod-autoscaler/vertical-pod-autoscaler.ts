@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const verticalPodAutoscaler: Component = {
   id: 'vertical-pod-autoscaler',
   title: 'Vertical Pod Autoscaler',
-  purpose: 'requests of pods after what they really use',
+  purpose: 'adjusts pod requests to actual usage',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://cowboysysop.github.io/charts',
@@ -11,7 +11,7 @@ export const verticalPodAutoscaler: Component = {
     version: '11.1.1',
     digest: 'fbef3ad036f59dc3cf9fc361cb92fae0564aa11f335f59b8b9e878dc490a4970',
   },
-  // The chart would make them by a job with an image that nobody maintains.
+  // The chart would install the CRDs with a Job whose image is unmaintained.
   manifest: {
     url: 'https://raw.githubusercontent.com/kubernetes/autoscaler/a8ca31655b37214a6038a3e2a53b4c6d81ba21f5/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml',
     version: '1.5.1',

@@ -5,13 +5,13 @@ const apiVersion = 'operator.victoriametrics.com/v1beta1';
 const namespace = 'victoria-metrics';
 const metadata = { name: 'platform', namespace };
 
-/** Where metrics are read and written. */
+/** The URL for reading and writing metrics. */
 export const metricsUrl = (dnsDomain: string): string => `http://vmsingle-platform.${namespace}.svc.${dnsDomain}:8428`;
 
 export const victoriaMetrics: Component = {
   id: 'victoria-metrics',
   title: 'VictoriaMetrics',
-  purpose: 'metrics of nodes and pods, kept for a fortnight',
+  purpose: 'stores node and pod metrics for 14 days',
   license: 'Apache-2.0',
   chart: {
     repository: 'https://victoriametrics.github.io/helm-charts',
@@ -58,7 +58,7 @@ export const victoriaMetrics: Component = {
             },
           ],
         },
-        // As the two call their ports.
+        // The port names of the two exporters.
         endpoints: [{ port: 'http' }, { port: 'metrics' }],
       },
     },
@@ -70,7 +70,7 @@ export const victoriaMetrics: Component = {
   needs: ['cert-manager', 'storage'],
   images: [
     'victoriametrics/operator:v0.68.4',
-    // The operator's choice: internal/config/config.go.
+    // The operator's default, from internal/config/config.go.
     'victoriametrics/operator:config-reloader-v0.68.4',
     'victoriametrics/victoria-metrics:v1.136.0',
     'victoriametrics/vmagent:v1.136.0',

@@ -4,7 +4,10 @@ import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 
-/** One request and its whole answer, which an API server packs when it is large. Rejects when the connection ends before the answer does. */
+/**
+ * Sends one request and reads the whole response, which the API server gzips if it is large. Rejects if the connection
+ * closes early.
+ */
 export async function askOverHttps(
   url: string,
   options: Omit<RequestOptions, 'headers'> & { readonly headers: Readonly<Record<string, string>> },

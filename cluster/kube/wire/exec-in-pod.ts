@@ -2,7 +2,7 @@ import { Writable } from 'node:stream';
 import type { Exec } from '@kubernetes/client-node';
 import type { Millis } from '../../../core/values/millis.ts';
 
-/** A program that is run in a container, without a shell and without input. */
+/** A command to run in a container, without a shell or stdin. */
 export interface PodCommand {
   readonly namespace: string;
   readonly pod: string;
@@ -16,7 +16,10 @@ interface Socket {
   terminate(): void;
 }
 
-/** All that it prints. Rejects unless the kubelet says that it has ended well: a connection that ends may have brought only a part. */
+/**
+ * Runs a command and returns its output. Rejects unless the kubelet reports success, because a closed connection may
+ * have delivered only part of it.
+ */
 export async function execInPod(
   exec: Pick<Exec, 'exec'>,
   { namespace, pod, container, words }: PodCommand,
@@ -26,7 +29,7 @@ export async function execInPod(
   const [output, errors] = [collector(), collector()];
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   const fail = (why: string) => reject(new Error(why));
-  signal.addEventListener('abort', () => fail('it was given up'), { once: true });
+  signal.addEventListener('abort', () => fail('the command was cancelled'), { once: true });
   const opening = exec.exec(
     namespace,
     pod,
@@ -36,12 +39,12 @@ export async function execInPod(
     errors.stream,
     null,
     false,
-    ({ status, message = 'it failed' }) =>
+    ({ status, message = 'the command failed' }) =>
       status === 'Success' ? resolve(output.text()) : fail(errors.text().trim() || message),
   ) as Promise<Socket>;
   opening.then(
-    (socket) => socket.once('close', () => fail('the connection ended before the program')),
-    // The library rejects with an event.
+    (socket) => socket.once('close', () => fail('the connection closed before the command finished')),
+    // The library rejects with an event, not an Error.
     (thrown: unknown) => fail((thrown as { readonly message: string }).message),
   );
   return promise.finally(

@@ -1,62 +1,62 @@
 import { defineFault, type Fault, type FaultDefinition } from '../../../core/fault.ts';
 import { dig, digList, digText } from '../kube-object.ts';
 
-/** A request as faults name it. */
+/** Describes a request for fault messages. */
 export interface Asked {
   readonly server: string;
-  /** What was asked: `apply Deployment flux-system/flux`. */
+  /** The operation: `apply Deployment flux-system/flux`. */
   readonly what: string;
-  /** The answer may repeat what was sent, which must not be shown. */
+  /** The response may echo the request, so it must not be shown. */
   readonly isSecret: boolean;
 }
 
 type Answered = Asked & { readonly why: string };
-const stateUnknown = () => 'Whether the request had an effect is not known; asking again is safe.';
+const stateUnknown = () => 'It is unknown whether the request took effect; retrying is safe.';
 const nothingChanged = () => 'The API refused the request and changed nothing.';
 
 const unreachable = defineFault<Answered>('kube/unreachable', {
   kind: 'environment',
-  title: ({ server, what, why }) => `The Kubernetes API at ${server} does not answer (${what}): ${why}`,
+  title: ({ server, what, why }) => `The Kubernetes API at ${server} is unreachable (${what}): ${why}`,
   state: stateUnknown,
-  remedy: ({ server }) => `See that ${server} can be reached from here and that a control plane node is up.`,
+  remedy: ({ server }) => `Check that ${server} is reachable from here and that a control plane node is up.`,
 });
 
 const mayPass = { kind: 'environment', state: nothingChanged } as const;
 const mustChange = { kind: 'operator', state: nothingChanged } as const;
-const title = ({ what, why }: Answered) => `The Kubernetes API did not ${what}: ${why}`;
+const title = ({ what, why }: Answered) => `Kubernetes API request failed (${what}): ${why}`;
 const define = (code: string, rest: Omit<FaultDefinition<Answered>, 'title'>) => defineFault(code, { title, ...rest });
 
 const unavailable = define('kube/unavailable', {
   kind: 'environment',
   state: stateUnknown,
-  remedy: () => 'Wait: the API or something that it asks is not ready. If it stays so, look at the control plane.',
+  remedy: () => 'Wait: the API server or one of its backends is not ready. If this persists, check the control plane.',
 });
 const notFound = define('kube/not-found', {
   ...mayPass,
-  remedy: () => 'Wait: its kind is not served yet, or its namespace is not there yet.',
+  remedy: () => 'Wait: the kind is not served yet, or the namespace does not exist yet.',
 });
 const forbidden = define('kube/forbidden', {
   ...mustChange,
-  remedy: () => 'Use a kubeconfig of an administrator of this cluster.',
+  remedy: () => 'Use an administrator kubeconfig for this cluster.',
 });
 const rejected = define('kube/rejected', {
   ...mustChange,
-  remedy: () => 'Change the object as the message says; if Rackwright made it, report this.',
+  remedy: () => 'Fix the object as the message describes. If Rackwright generated it, report a bug.',
 });
 const conflict = define('kube/conflict', {
   ...mustChange,
   remedy: () =>
-    'Decide who is to own these fields: take them out of the other manager, or leave the object to it. Nothing is taken by force.',
+    'Decide which field manager should own these fields: remove them from the other manager, or leave the object to it. Rackwright does not force conflicts.',
 });
 
-/** Which answer gives which fault; the first row that fits wins. */
+/** Maps responses to faults. The first matching row wins. */
 const answers: readonly {
   readonly fits: (code: number, status: unknown) => boolean;
   readonly fault: (details: Answered) => Fault;
 }[] = [
   { fits: (code, status) => code === 409 && conflictsOf(status).length > 0, fault: conflict },
   { fits: (code, status) => code === 403 && hasCause(status, 'NamespaceTerminating'), fault: unavailable },
-  // An API server that has just started knows its users before their rights.
+  // An API server that has just started authenticates users before it has loaded their permissions.
   {
     fits: (code, status) => code === 403 && /not yet ready to handle request/.test(digText(status, 'message') ?? ''),
     fault: unavailable,
@@ -67,36 +67,40 @@ const answers: readonly {
   { fits: () => true, fault: rejected },
 ];
 
-/** The fault that an answer other than 2xx means; `status` is its body, a Kubernetes `Status` if all is well. */
+/** Converts a non-2xx response to a fault. `status` is its body, normally a Kubernetes `Status`. */
 export function faultOfAnswer(asked: Asked, code: number, status: unknown): Fault {
   const reason = digText(status, 'reason') ?? `HTTP ${code}`;
   const message = asked.isSecret ? undefined : digText(status, 'message');
   const owners = asked.isSecret ? [] : conflictsOf(status);
   const said = message === undefined ? reason : `${reason}: ${message}`;
-  const why = isOfNoKind(code, status) ? 'its kind is not defined there' : owners.length > 0 ? owners.join('; ') : said;
+  const why = isOfNoKind(code, status)
+    ? 'the server does not have this resource type'
+    : owners.length > 0
+      ? owners.join('; ')
+      : said;
   const row = answers.find(({ fits }) => fits(code, status));
   return (row?.fault ?? rejected)({ ...asked, why });
 }
 
-/** The fault of a request without an answer. */
+/** The fault for a request that got no response. */
 export function faultOfSilence(asked: Asked, why: string): Fault {
   return unreachable({ ...asked, why });
 }
 
-/** One sentence a field that another manager owns, as the API tells it: who, and which field. */
+/** Lists each field manager conflict as the API reports it: the manager and the field. */
 function conflictsOf(status: unknown): string[] {
   return causesOf(status)
     .filter((cause) => dig(cause, 'reason') === 'FieldManagerConflict')
-    .map((cause) => `${digText(cause, 'message') ?? 'conflict'} (${digText(cause, 'field') ?? 'field not named'})`);
+    .map((cause) => `${digText(cause, 'message') ?? 'conflict'} (${digText(cause, 'field') ?? 'unknown field'})`);
 }
 
-/** Who owns the fields that a `kube/conflict` is about; of a Secret nobody is told. */
+/** Extracts the field managers from the API's text in a `kube/conflict`. They are not available for a Secret. */
 export function ownersIn({ message }: Pick<Fault, 'message'>): readonly string[] {
   const names = [...message.matchAll(/conflict with "([^"]+)"/g)].map(([, name = '']) => name);
-  return names.length === 0 ? ['somebody'] : [...new Set(names)];
+  return names.length === 0 ? ['another field manager'] : [...new Set(names)];
 }
 
-/** Where a whole group is unknown the answer is a line of text, and in a group that is known a `Status` that names no object. */
+/** An unknown group gives a plain-text 404. An unknown kind in a known group gives a `Status` that names no object. */
 const isOfNoKind = (code: number, status: unknown) => code === 404 && dig(status, 'details', 'name') === undefined;
 
 const causesOf = (status: unknown) => digList(status, 'details', 'causes');

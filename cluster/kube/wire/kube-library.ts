@@ -1,2 +1,5 @@
-/** All that is used of the client library. Named here, so that its typed API, nine tenths of it, is left out of the command. */
+/**
+ * The only parts of the client library in use. Re-exporting them keeps its typed API, 90% of its size, out of the
+ * bundle.
+ */
 export { Exec, KubeConfig } from '@kubernetes/client-node';

@@ -8,13 +8,13 @@ import type { Exec, KubeConfig } from './kube-library.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'PATCH' | 'POST' | 'PUT' | 'DELETE';
-  /** With its query string. */
+  /** Includes the query string. */
   readonly path: string;
   readonly body?: string;
   readonly contentType?: string;
   readonly what: string;
   readonly isSecret?: boolean;
-  /** 10 s when left out. */
+  /** Defaults to 10 s. */
   readonly deadline?: Millis;
 }
 
@@ -23,15 +23,17 @@ export interface KubeReply {
   readonly body: string;
 }
 
-/** One authenticated connection to an API server; every request has a deadline. */
+/** An authenticated connection to an API server. Every request has a deadline. */
 export interface KubeTransport {
-  /** The answer as it came, whatever its code; only silence is a fault. */
+  /** Returns the response whatever its status code. Throws only if there is no response. */
   exchange(request: KubeRequest, signal?: AbortSignal): Promise<KubeReply>;
-  /** The body of a 2xx answer; any other answer and silence are faults of kube-faults.ts. */
+  /** Returns the body of a 2xx response. Anything else throws a fault from kube-faults.ts. */
   send(request: KubeRequest, signal?: AbortSignal): Promise<string>;
-  /** The value in the body of a 2xx answer; one that is no JSON is somebody else's, and as good as silence. */
+  /**
+   * Returns the parsed body of a 2xx response. A non-JSON body is not from the API server and counts as unreachable.
+   */
   sendForJson(request: KubeRequest, signal?: AbortSignal): Promise<unknown>;
-  /** Always at the server of the kubeconfig. */
+  /** Always uses the server in the kubeconfig. */
   exec(command: PodCommand, signal?: AbortSignal): Promise<string>;
   close(): Promise<void>;
 }
@@ -40,19 +42,20 @@ const badKubeconfig = defineFault<{ why: string }>('kube/kubeconfig', {
   kind: 'operator',
   exitCode: 4,
   title: ({ why }) => `The kubeconfig cannot be used: ${why}`,
-  state: () => 'Nothing was asked of the cluster.',
-  remedy: () => 'Write the kubeconfig again from the secrets of the cluster.',
+  state: () => 'No request was sent to the cluster.',
+  remedy: () => 'Regenerate the kubeconfig from the cluster secrets.',
 });
 
 const usualDeadline: Millis = seconds(10);
 
-/** A connection that lay unused for longer may have been ended by the other side, which the next request would be the first to learn. */
+/** The server may have closed a connection that was idle for longer, which would fail the next request. */
 const idleLimit: Millis = seconds(4);
 
 /**
- * `at`: an API server's own address, instead of the shared one of the kubeconfig. Opens nothing yet: the first request loads the client
- * library, reads the kubeconfig, and connects. The library gives kubeconfig, TLS and credentials. Its typed API is passed by, because its
- * serializer drops every field that it would rename (`default`, `enum`, `from`, `x-kubernetes-*`).
+ * Creates a lazy transport: the first request loads the client library, parses the kubeconfig and connects. `at` is one
+ * API server's address, used instead of the VIP in the kubeconfig. The library provides kubeconfig parsing, TLS and
+ * credentials. Its typed API is bypassed, because its serializer drops every field that it would rename (`default`,
+ * `enum`, `from`, `x-kubernetes-*`).
  */
 export function openTransport(kubeconfigText: string, at?: string): KubeTransport {
   let opened: Promise<Opened> | undefined;
@@ -66,7 +69,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
     const type = contentType === undefined ? {} : { 'Content-Type': contentType };
     const options = { method, signal, headers: { Accept: 'application/json', 'User-Agent': 'rackwright', ...type } };
     await config.applyToHTTPSOptions(options);
-    // The library's agent keeps no connection, but knows the way through a proxy.
+    // The library's agent has no keep-alive, but it is needed for proxy support.
     const way = config.getCurrentCluster()?.proxyUrl === undefined ? { agent: pool } : {};
     return askOverHttps(`${server}${path}`, { ...options, ...way }, body);
   };
@@ -89,18 +92,16 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
     try {
       return await work(await opening(), signal === undefined ? late : AbortSignal.any([signal, late]));
     } catch (thrown) {
-      if (signal?.aborted === true) throw faultOfSilence(asked, 'the request was given up');
-      throw faultOfSilence(asked, late.aborted ? `no answer within ${deadline / 1000} s` : sentenceOf(thrown));
+      if (signal?.aborted === true) throw faultOfSilence(asked, 'the request was cancelled');
+      throw faultOfSilence(asked, late.aborted ? `timed out after ${deadline / 1000} s` : sentenceOf(thrown));
     }
   };
 
   const transport: KubeTransport = {
     exchange: (request, signal) => inTime(request, signal, (access, ended) => ask(access, request, ended)),
     exec: (command, signal) =>
-      inTime(
-        { ...command, what: `run a program in Pod ${command.namespace}/${command.pod}` },
-        signal,
-        ({ exec }, ended) => execInPod(exec, command, ended),
+      inTime({ ...command, what: `exec in Pod ${command.namespace}/${command.pod}` }, signal, ({ exec }, ended) =>
+        execInPod(exec, command, ended),
       ),
     async send(request, signal) {
       const { code, body } = await transport.exchange(request, signal);
@@ -112,10 +113,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
       try {
         return JSON.parse(body) as unknown;
       } catch {
-        throw faultOfSilence(
-          await askedOf(request),
-          'what came back is no JSON; something in between may have answered',
-        );
+        throw faultOfSilence(await askedOf(request), 'the response is not JSON; a proxy may have answered');
       }
     },
     async close() {
@@ -133,14 +131,14 @@ interface Opened {
   readonly server: string;
 }
 
-/** The thrown text may quote the file, which holds a private key: it is not shown and not kept as a cause. */
+/** Parses the kubeconfig. A parser error may quote the private key, so it is neither shown nor kept as a cause. */
 async function open(text: string, at: string | undefined): Promise<Opened> {
   const library = await import('./kube-library.ts');
   const config = new library.KubeConfig();
   try {
     config.loadFromString(text);
   } catch {
-    throw badKubeconfig({ why: 'it is not a kubeconfig in YAML' });
+    throw badKubeconfig({ why: 'it is not valid kubeconfig YAML' });
   }
   const server = at ?? config.getCurrentCluster()?.server;
   if (server === undefined) throw badKubeconfig({ why: 'its current context names no cluster' });
@@ -157,7 +155,7 @@ function parseStatus(body: string): unknown {
   }
 }
 
-/** What went wrong on the wire: the innermost cause says it, such as `connect ECONNREFUSED 10.0.0.5:6443`. */
+/** Returns the message of the innermost cause, such as `connect ECONNREFUSED 10.0.0.5:6443`. */
 function sentenceOf(thrown: unknown): string {
   let at = thrown;
   while (at instanceof Error && at.cause instanceof Error) at = at.cause;

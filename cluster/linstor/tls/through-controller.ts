@@ -7,7 +7,7 @@ import { isSuccess } from '../../kube/wire/kube-transport.ts';
 
 const securePort = 3371;
 
-/** Where Piraeus mounts them, whatever their Secrets are called. */
+/** The paths at which Piraeus mounts the client certificate, whatever the Secrets are named. */
 const keys = Object.entries({ cacert: 'ca.crt', cert: 'tls.crt', key: 'tls.key' }).flatMap(([flag, file]) => [
   `--${flag}`,
   `/etc/linstor/client/${file}`,
@@ -15,16 +15,16 @@ const keys = Object.entries({ cacert: 'ca.crt', cert: 'tls.crt', key: 'tls.key' 
 
 const silent = defineFault<{ why: string }>('kube/linstor-silent', {
   kind: 'environment',
-  title: ({ why }) => `LINSTOR's controller does not tell: ${why}`,
-  state: () => 'What state its volumes are in is not known.',
-  remedy: () => 'Wait, it may be starting. If it stays so, see the pods of the Deployment linstor-controller.',
+  title: ({ why }) => `Cannot query the LINSTOR controller: ${why}`,
+  state: () => 'The state of the volumes is unknown.',
+  remedy: () => 'Wait; it may be starting. If this persists, check the pods of Deployment linstor-controller.',
 });
 
-/** The Service has this port only with `apiTLS` in the LinstorCluster. */
+/** Whether the API requires TLS. The Service has this port only with `apiTLS` in the LinstorCluster. */
 export const wantsCertificates = (service: KubeObject): boolean =>
   digList(service, 'spec', 'ports').some((one) => dig(one, 'port') === securePort);
 
-/** Asks LINSTOR from within its controller's pod, which has the keys of a client. Fault `kube/linstor-silent`. */
+/** Queries LINSTOR from inside the controller pod, which has a client certificate. Fault `kube/linstor-silent`. */
 export function throughController(kube: KubeClient): Pick<KubeClient, 'askService' | 'sendToService'> {
   const request = async (
     { name, namespace, path }: ServicePath,
@@ -44,13 +44,13 @@ export function throughController(kube: KubeClient): Pick<KubeClient, 'askServic
     ];
     const said = await kube.exec({ namespace, pod, container: name, words, deadline }, signal);
     const reply = { code: Number(said.slice(-3)), body: said.slice(0, -3) };
-    return { isAccepted: isSuccess(reply.code), answer: answerOfProgram(reply, `ask LINSTOR for ${path}`) };
+    return { isAccepted: isSuccess(reply.code), answer: answerOfProgram(reply, `query LINSTOR at ${path}`) };
   };
   return {
     sendToService: request,
     async askService(service, signal) {
       const { isAccepted, answer } = await request(service, { method: 'GET', deadline: seconds(30) }, signal);
-      if (!isAccepted) throw silent({ why: `it refuses ${service.path}` });
+      if (!isAccepted) throw silent({ why: `it refused ${service.path}` });
       return answer;
     },
   };

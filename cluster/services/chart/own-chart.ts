@@ -7,12 +7,12 @@ import type { ServiceChart } from '../service-kind.ts';
 import { standardValues, valuesSchema } from '../values/values-schema.ts';
 import { templateText } from './template-text.ts';
 
-/** A Helm chart of ours, made for one rack. */
+/** A Helm chart generated for one rack. */
 export interface OwnChart {
   readonly name: string;
-  /** Follows from the files: Flux takes a chart anew exactly when it has changed. */
+  /** Derived from the files, so that Flux fetches the chart again exactly when it changes. */
   readonly version: string;
-  /** In a folder of its name. */
+  /** In a folder named after the chart. */
   readonly files: readonly TreeFile[];
 }
 
@@ -38,7 +38,7 @@ export function ownChart(chart: ServiceChart, facts: PlatformFacts): OwnChart {
   return { name, version, files: [about, ...files] };
 }
 
-/** A release that is renamed or deleted is uninstalled, and a database would go with it. */
+/** Keeps the object on uninstall. Renaming or deleting a release would otherwise delete its database. */
 const kept = (object: KubeObject): KubeObject => ({
   ...object,
   metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, 'helm.sh/resource-policy': 'keep' } },

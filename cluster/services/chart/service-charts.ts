@@ -10,21 +10,24 @@ import { type OwnChart, ownChart } from './own-chart.ts';
 
 export const chartsFolder = 'platform/charts';
 
-/** The charts of all that can be ordered on a rack. There are none where Flux has no source that orders could lie in. */
+/** Generates the charts of all available services. Empty if Flux has no repository to hold the services. */
 export function serviceCharts(spec: RackSpec): readonly OwnChart[] {
   if (spec.flux.source === undefined || servedAt(spec.flux.source) !== undefined) return [];
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
   return offeredCharts(facts).map((chart) => ownChart(chart, facts));
 }
 
-/** How a release names one of them. */
+/** The `chartRef` of a service chart. */
 export const serviceChartRef = (name: string, { flux }: RackSpec) => ({
   kind: flux.source?.kind === 'OCIRepository' ? 'OCIRepository' : 'HelmChart',
   name: `service-${name}`,
   namespace: fluxNamespace,
 });
 
-/** What fetches it. Flux takes a chart from a folder of git, but from none of an artifact: in a registry it has a tag of its own. */
+/**
+ * The Flux source of a service chart. Flux can read a chart from a git folder but not from a folder of an OCI artifact,
+ * so in a registry each chart has its own tag.
+ */
 export function serviceChartSource({ name, version }: OwnChart, spec: RackSpec): KubeObject {
   const { kind, ...named } = serviceChartRef(name, spec);
   const { source } = spec.flux;
@@ -42,7 +45,7 @@ export function serviceChartSource({ name, version }: OwnChart, spec: RackSpec):
   return {
     apiVersion: 'source.toolkit.fluxcd.io/v1',
     kind,
-    // So that `platform diff` sees a chart that has changed.
+    // Lets `platform diff` detect a changed chart.
     metadata: { ...named, annotations: { 'rackwright.dev/chart': version } },
     spec: { ...from, interval: '1h' },
   };

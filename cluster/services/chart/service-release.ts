@@ -5,10 +5,13 @@ import type { ServiceChart, ServiceOrder } from '../service-kind.ts';
 import { typedValue } from '../values/value-schema.ts';
 import { serviceChartRef } from './service-charts.ts';
 
-/** Helm would look once and never again, so it is the Kustomization that waits. Nothing is uninstalled after a failure. */
+/** Helm checks readiness only once, so the Kustomization waits instead. A failure never triggers an uninstall. */
 const action = { disableWait: true, strategy: { name: 'RetryOnFailure', retryInterval: '1m' } };
 
-/** The release of a chart of ours, and how one knows that it is ready. Every value is written out: no later standard changes what runs. */
+/**
+ * The HelmRelease of a service and its readiness checks. Every value is written out, so a later change of defaults does
+ * not affect it.
+ */
 export function serviceRelease(chart: ServiceChart, order: ServiceOrder, spec: RackSpec) {
   const { name, namespace, facts } = order;
   const values = Object.entries(chart.values).map(
@@ -27,7 +30,7 @@ export function serviceRelease(chart: ServiceChart, order: ServiceOrder, spec: R
       driftDetection: { mode: 'enabled' },
     },
   };
-  // An order is written once: it names nothing that is another with a mirror, or with other values.
+  // The files of a service are written once, so they must not name objects that vary with the mirror or the values.
   const made = chart
     .objects(order)
     .filter(({ apiVersion, metadata }) => !apiVersion.startsWith('source.toolkit.') && !metadata.name.includes('{{'));

@@ -1,6 +1,6 @@
 import { Document, Scalar, type ScalarTag, visit } from 'yaml';
 
-/** A part of a template that Helm makes a number, a truth value, a list or a map of. */
+/** A template expression that Helm renders as a number, boolean, list or map. */
 export class Unquoted {
   readonly text: string;
 
@@ -19,7 +19,10 @@ const asItIs: ScalarTag = {
   stringify: ({ value }) => (value as Unquoted).text,
 };
 
-/** Objects as a template of Helm. A text with `{{ }}` in it stays a text, as long as the schema lets no `'` and no new line into a value. */
+/**
+ * Renders objects as a Helm template. A string with `{{ }}` stays a string, provided that the schema allows no `'` or
+ * newline in values.
+ */
 export const templateText = (objects: readonly object[]): string => objects.map(documentOf).join('---\n');
 
 function documentOf(object: object): string {

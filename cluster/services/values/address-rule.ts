@@ -10,7 +10,7 @@ export const port = (standard: string): ValueRule => ({
   schema: () => ({ type: 'integer', minimum: 1, maximum: 65_535 }),
 });
 
-/** A name in DNS or an IPv4 address. */
+/** A DNS name or an IPv4 address. */
 export const host = (allowed: string): ValueRule => ({
   allowed: () => allowed,
   schema: () => ({ type: 'string', pattern: `^${hostForm}$`, maxLength: 253 }),

@@ -8,7 +8,7 @@ it.each([
   ['64Mi', 64],
   ['199Mi', 199],
   ['2Gi', 2048],
-] as const)('an amount of at least %s is exactly that, in each unit', (least, mebibytes) => {
+] as const)('enforces the minimum %s exactly in every unit', (least, mebibytes) => {
   const schema = amount(least, least).schema(platformFacts(rackWith({}), []));
   const counts = [...Array(3000).keys(), 10_000, 999_999];
   for (const [unit, size] of [

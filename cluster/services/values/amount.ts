@@ -2,7 +2,7 @@ import type { ValueRule } from './value-rule.ts';
 
 const units = { Mi: 1, Gi: 1024, Ti: 1024 ** 2 };
 
-/** Memory, or room on a disk. */
+/** A memory or storage quantity. */
 export function amount(standard: string, least: `${number}${keyof typeof units}`): ValueRule {
   const mebibytes = Number.parseInt(least, 10) * units[least.slice(-2) as keyof typeof units];
   const forms = Object.entries(units).map(([unit, size]) => `(${numbersFrom(Math.ceil(mebibytes / size))})${unit}`);
@@ -13,13 +13,16 @@ export function amount(standard: string, least: `${number}${keyof typeof units}`
   };
 }
 
-/** In a template: how many Mi this value is. */
+/** A template expression: this value in Mi. */
 export function mebibytesOf(value: string): string {
   const sizes = Object.entries(units).map(([unit, size]) => `"${unit}" ${size}`);
   return `(mul (regexFind "^[0-9]+" .Values.${value}) (get (dict ${sizes.join(' ')}) (trunc -2 .Values.${value})))`;
 }
 
-/** A schema compares no amounts. As a pattern: the number itself, those with a higher digit somewhere, and longer ones up to six digits. */
+/**
+ * A pattern for numbers of at least `least`, because JSON Schema cannot compare quantities. It matches the number
+ * itself, same-length numbers with a higher digit, and longer numbers up to six digits.
+ */
 function numbersFrom(least: number): string {
   const text = String(least);
   const higher = text

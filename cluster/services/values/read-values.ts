@@ -3,7 +3,7 @@ import type { OrderProblem } from '../../delivery/order-unfit.ts';
 import type { ValueRule } from './value-rule.ts';
 import { fitsSchema } from './value-schema.ts';
 
-/** Each value as it was typed, or its standard, and what does not keep its rule. */
+/** Resolves each value from the input or its default, and reports invalid ones. */
 export function readValues(
   rules: Readonly<Record<string, ValueRule>>,
   typed: ReadonlyMap<string, string>,

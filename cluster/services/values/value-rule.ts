@@ -1,18 +1,18 @@
 import type { PlatformFacts } from '../../catalog/platform-facts.ts';
 import type { ValueSchema } from './value-schema.ts';
 
-/** What may be said of one value: the command and the schema of the chart both go by it. */
+/** The rule for one value, used by both the CLI and the chart's schema. */
 export interface ValueRule {
-  /** What holds when nothing is said, as it would be typed; where it is left out something has to be. */
+  /** The default, as it would be typed. Without one the value is required. */
   readonly standard?: (facts: PlatformFacts) => string;
-  /** In words that follow "must be". */
+  /** A phrase that follows "must be". Also rendered into the chart's schema. */
   readonly allowed: (facts: PlatformFacts) => string;
   readonly schema: (facts: PlatformFacts) => ValueSchema;
-  /** All that it may be where the value `of`, which comes before it, is 1. */
+  /** The only allowed value when the earlier value `of` is 1. */
   readonly withSingle?: { readonly of: string; readonly is: string };
 }
 
-/** Whole processors, or thousandths of one. */
+/** A CPU quantity in cores or millicores. */
 export const processors = (standard: string): ValueRule => ({
   standard: () => standard,
   allowed: () => 'a number of processors such as 2, or thousandths of one such as 500m',
@@ -24,20 +24,23 @@ export const processors = (standard: string): ValueRule => ({
   }),
 });
 
-/** Each copy lies on a node of its own: one that has none would be waited for for ever. */
+/** A replica count. Each replica needs its own node, or it would stay Pending. */
 export const copies = (wished: number): ValueRule =>
   oneOf(
     ({ replicas }) => String(replicas(wished)),
     ({ nodes }) => Array.from({ length: Math.max(1, Math.min(nodes, 9)) }, (_, index) => index + 1),
   );
 
-/** The same for what stands still without a majority of its copies. */
+/** A replica count for workloads that need a quorum. */
 export const votingCopies: ValueRule = oneOf(
   ({ voters }) => String(voters),
   ({ nodes }) => [1, 3, 5].filter((count) => count === 1 || count <= nodes),
 );
 
-/** The StorageClass of what copies all its data itself. With a single copy the volume has to have the others. */
+/**
+ * The StorageClass for a workload that replicates its own data. With a single replica the volume must be replicated
+ * instead.
+ */
 export const volumesFor = (count: string): ValueRule => ({
   standard: () => 'local',
   allowed: () => `replicated, or local where ${count} is more than 1`,

@@ -1,4 +1,4 @@
-/** As much of JSON Schema as values need. Helm reads a `pattern` as Go does, which never looks ahead. */
+/** The subset of JSON Schema that values need. Helm evaluates `pattern` with Go's regexp, which has no lookahead. */
 export interface ValueSchema {
   readonly type: 'string' | 'integer' | readonly ['string', 'integer'];
   readonly enum?: readonly (string | number)[];
@@ -8,11 +8,11 @@ export interface ValueSchema {
   readonly maximum?: number;
 }
 
-/** What was typed, as it stands among the values of a release. */
+/** Converts typed text to its value in a HelmRelease. */
 export const typedValue = (text: string, { type }: ValueSchema): string | number =>
   type !== 'string' && /^[1-9]\d{0,8}$/.test(text) ? Number(text) : text;
 
-/** Whether Helm would take what was typed. */
+/** Whether Helm would accept the typed text. */
 export function fitsSchema(text: string, schema: ValueSchema): boolean {
   const { type, pattern = '', maxLength = Infinity, minimum = 0, maximum = Infinity } = schema;
   const value = typedValue(text, schema);

@@ -5,7 +5,7 @@ import { typedValue } from './value-schema.ts';
 
 type Rules = Readonly<Record<string, ValueRule>>;
 
-/** `values.schema.json` of a chart. */
+/** Builds a chart's `values.schema.json`. */
 export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
   const all = Object.entries(rules);
   const together = all.flatMap(([key, { withSingle }]) =>
@@ -29,7 +29,7 @@ export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
   };
 }
 
-/** Its `values.yaml`. */
+/** Builds a chart's `values.yaml`. */
 export const standardValues = (rules: Rules, facts: PlatformFacts): object =>
   Object.fromEntries(
     Object.entries(readValues(rules, new Map(), facts).values).flatMap(([key, text]) =>

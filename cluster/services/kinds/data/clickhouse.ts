@@ -51,7 +51,7 @@ export const clickhouse = defineService({
 
 const passwordOf = (name: string) => `${name}-password`;
 
-/** Copies agree through it. */
+/** ClickHouse Keeper, which coordinates the replicas. */
 const keeperOf = ({ name, namespace, values, facts }: ServiceOrder<'keepers'>): KubeObject => ({
   apiVersion: 'clickhouse-keeper.altinity.com/v1',
   kind: 'ClickHouseKeeperInstallation',
@@ -67,13 +67,13 @@ const keeperOf = ({ name, namespace, values, facts }: ServiceOrder<'keepers'>): 
   },
 });
 
-/** The operator gives each keeper a Service of its own. */
+/** The operator creates a Service for each keeper. */
 function keeperNodes({ name, namespace, facts }: ServiceOrder<'keepers'>) {
   const host = `chk-${name}-keeper-all-0-{{ . }}.${namespace}.svc.${facts.dnsDomain}`;
   return unquoted(`[{{ range until (int .Values.keepers) }}{ host: ${host}, port: 2181 }, {{ end }}]`);
 }
 
-/** Servers and keepers are described in the same words. */
+/** The pod and volume templates, shared by servers and keepers. */
 function podsOf(name: string, container: string, image: string, wish: Record<'cpu' | 'memory' | 'size', string>) {
   const labels = { 'app.kubernetes.io/instance': name };
   return {
@@ -85,13 +85,13 @@ function podsOf(name: string, container: string, image: string, wish: Record<'cp
           metadata: { labels },
           spec: {
             affinity: oneANode(labels),
-            // Images of both write as this group.
+            // Both images write as this group.
             securityContext: { fsGroup: 101 },
             containers: [{ name: container, image, resources: demandsOf(wish) }],
           },
         },
       ],
-      // Only tables that ask for it are copied.
+      // Replicated storage, because ClickHouse replicates only the tables that opt in.
       volumeClaimTemplates: [{ name: 'data', reclaimPolicy: 'Retain', spec: claimOf(wish.size, 'replicated') }],
     },
   };

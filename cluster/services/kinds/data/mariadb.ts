@@ -4,7 +4,7 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { copies, processors, volumesFor } from '../../values/value-rule.ts';
 
-/** The operator makes the Secret when it is not there. */
+/** The operator generates the Secret if it does not exist. */
 const passwordIn = (name: string) => ({ name, key: 'password', generate: true });
 
 const image = 'docker-registry1.mariadb.com/library/mariadb:11.8.2';

@@ -26,7 +26,7 @@ export const nats = defineService({
           replicas,
           routeURLs: { useFQDN: true, k8sClusterDomain: facts.dnsDomain },
         },
-        // A stream has one copy unless it asks for more.
+        // Replicated storage, because a stream has one replica by default.
         jetstream: { enabled: true, fileStore: { pvc: { size: values.size, storageClassName: 'replicated' } } },
       },
       container: { merge: { resources: demandsOf(values) } },
@@ -35,7 +35,7 @@ export const nats = defineService({
       },
       natsBox: { enabled: false },
     };
-    // Release and source lie beside those of the platform, where the login of the mirror is.
+    // The release and its source are in the platform's namespace, where the mirror credentials are.
     const release = {
       id: `${namespace}.${name}`,
       releaseName: `server-${name}`,

@@ -4,7 +4,7 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { copies, processors, volumesFor } from '../../values/value-rule.ts';
 
-/** Another major version here would upgrade every database that runs: that takes a value. */
+/** Changing the major version here would upgrade every running database. Add a value for that instead. */
 const image = 'ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie';
 
 export const postgres = defineService({
@@ -31,7 +31,7 @@ export const postgres = defineService({
           storage: { size: values.size, storageClass: values.volumes },
           resources: demandsOf(values),
           affinity: { podAntiAffinityType: 'required' },
-          // The budget of a single copy lets no node be drained, ever.
+          // With a single replica, a PodDisruptionBudget would block every drain.
           enablePDB: hasCopies,
         },
       },

@@ -24,7 +24,7 @@ export const rabbitmq = defineService({
       spec: {
         replicas: unquoted(values.replicas),
         image,
-        // It copies only the queues that ask for it.
+        // Replicated storage, because RabbitMQ replicates only the queues that opt in.
         persistence: { storage: values.size, storageClassName: 'replicated' },
         resources: demandsOf(values),
         affinity: oneANode({ 'app.kubernetes.io/name': name }),

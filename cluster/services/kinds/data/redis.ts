@@ -48,7 +48,7 @@ export const redis = defineService({
       },
     ];
   },
-  // It has no status of its own.
+  // A RedisFailover has no status.
   watches: ({ name, namespace }) => [
     { apiVersion: 'apps/v1', kind: 'StatefulSet', name: `rfr-${name}`, namespace },
     { apiVersion: 'apps/v1', kind: 'Deployment', name: `rfs-${name}`, namespace },

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
 
 interface ControlPlane {
-  /** Of the cluster, too. */
+  /** Also the name of the cluster. */
   readonly name: string;
   readonly namespace: string;
   readonly values: Readonly<Record<'replicas' | 'podSubnet' | 'serviceSubnet', string>>;
@@ -14,10 +14,10 @@ const infrastructure = { apiVersion: 'infrastructure.cluster.x-k8s.io/v1alpha1',
 
 export const controlPlaneReady = { ...controlPlane, field: 'status.ready', is: true } as const;
 
-/** What Kamaji puts on the pods of a control plane. */
+/** The labels that Kamaji puts on control plane pods. */
 export const controlPlanePods = (name: string) => ({ 'kamaji.clastix.io/name': name });
 
-/** A cluster whose control plane runs as pods here, with an address of its own. */
+/** A cluster whose control plane runs as pods in the host cluster, with its own address. */
 export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
   const { name, namespace, values, dataStore } = wish;
   const { podSubnet: pods, serviceSubnet: services } = values;
@@ -38,7 +38,7 @@ export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
       metadata,
       spec: {
         replicas: unquoted(values.replicas),
-        // Its own form, without the v.
+        // Kamaji expects the version without the v.
         version: '{{ trimPrefix "v" .Values.version }}',
         dataStoreName: dataStore,
         addons: { coreDNS: {}, kubeProxy: {}, konnectivity: {} },
@@ -48,7 +48,7 @@ export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
             {
               maxSkew: 1,
               topologyKey: 'kubernetes.io/hostname',
-              // It is replaced by one more, for which there may be no other node.
+              // A rolling update adds a pod, and there may be no spare node for it.
               whenUnsatisfiable: 'ScheduleAnyway',
               labelSelector: { matchLabels: controlPlanePods(name) },
             },
@@ -59,7 +59,7 @@ export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
     },
     {
       ...infrastructure,
-      // The address comes from Kamaji. Without this line the provider would make a second one.
+      // Kamaji provides the address. Without this annotation the provider would create a second one.
       metadata: { ...metadata, annotations: { 'cluster.x-k8s.io/managed-by': 'kamaji' } },
       spec: {},
     },

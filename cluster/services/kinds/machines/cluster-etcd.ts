@@ -18,7 +18,7 @@ export const clusterEtcd: ServiceChart<'members' | 'volumes'> = {
   images: [`quay.io/coreos/etcd:v${version}`],
 };
 
-/** It speaks only to whoever has a certificate of its own authority. */
+/** An etcd that accepts only client certificates from its own CA. */
 function etcdObjects({ name, namespace, values }: ServiceOrder<'members' | 'volumes'>): readonly KubeObject[] {
   const authority = authorityOf(name);
   const issuer = { name: authority, kind: 'Issuer' };
@@ -32,7 +32,7 @@ function etcdObjects({ name, namespace, values }: ServiceOrder<'members' | 'volu
         commonName: authority,
         secretName: authority,
         duration: '87600h',
-        // With another key nobody would believe the certificates that there are.
+        // Rotating the CA key would invalidate all existing certificates.
         privateKey: { rotationPolicy: 'Never' },
         issuerRef: selfSigned,
       },
@@ -61,7 +61,7 @@ function etcdObjects({ name, namespace, values }: ServiceOrder<'members' | 'volu
   ];
 }
 
-/** That etcd as Kamaji knows it. Kamaji refuses this as long as one of the Secrets in it is not there. */
+/** The Kamaji DataStore for that etcd. Kamaji rejects it until all referenced Secrets exist. */
 export function dataStoreFor(name: string, etcdName: string, namespace: string): KubeObject {
   const pairIn = (secret: string) => {
     const partOf = (keyPath: string) => ({ secretReference: { name: secret, namespace, keyPath } });

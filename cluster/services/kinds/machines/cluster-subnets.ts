@@ -2,7 +2,7 @@ import { type Ipv4Subnet, parseIpv4Subnet, subnetsOverlap } from '../../../../co
 import type { PlatformFacts } from '../../../catalog/platform-facts.ts';
 import { oneOf, type ValueRule } from '../../values/value-rule.ts';
 
-/** For pods and for Services. */
+/** The pod subnet and the Service subnet. */
 type Subnets = readonly [pods: string, services: string];
 
 const usual: Subnets = ['10.243.0.0/16', '10.95.0.0/16'];
@@ -11,14 +11,19 @@ const others: readonly Subnets[] = [
   ['192.168.0.0/17', '192.168.128.0/17'],
 ];
 
-/** The one for pods or for Services. It is a value so that a cluster keeps it, whatever changes around it. */
+/**
+ * The rule for the pod or Service subnet. It is a chart value so that a cluster keeps it when the host cluster changes.
+ */
 export const subnetRule = (which: 0 | 1): ValueRule =>
   oneOf(
     (facts) => clusterSubnets(facts)[which],
     (facts) => freeSubnets(facts).map((pair) => pair[which]),
   );
 
-/** Subnets for a cluster inside of this one: its machines and its API have addresses here, which none of its own may hide. */
+/**
+ * Picks subnets for a tenant cluster. They must not overlap the host cluster's, where its workers and API have their
+ * addresses.
+ */
 export const clusterSubnets = (facts: PlatformFacts): Subnets => freeSubnets(facts)[0] ?? usual;
 
 function freeSubnets(facts: PlatformFacts): readonly Subnets[] {

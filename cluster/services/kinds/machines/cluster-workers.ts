@@ -4,12 +4,12 @@ import { unquoted } from '../../chart/template-text.ts';
 import { mirrorFiles } from './worker-mirrors.ts';
 
 interface Workers {
-  /** Of their cluster; theirs is the same. */
+  /** The name of the cluster, also used for the worker objects. */
   readonly name: string;
   readonly namespace: string;
   readonly version: string;
   readonly count: string;
-  /** An instance type of KubeVirt. */
+  /** A KubeVirt instance type. */
   readonly type: string;
   readonly disk: string;
   readonly mirrors: readonly ImageMirror[];
@@ -20,7 +20,7 @@ const bootstrap = 'bootstrap.cluster.x-k8s.io/v1beta1';
 
 export const workerImage = (version: string): string => `quay.io/capk/ubuntu-2404-container-disk:${version}`;
 
-/** Virtual machines that join a cluster, and are replaced when they are lost or their node is drained. */
+/** Worker VMs that join a cluster. They are replaced when they fail or their host node is drained. */
 export function workerObjects({
   name,
   namespace,
@@ -32,7 +32,7 @@ export function workerObjects({
 }: Workers): readonly KubeObject[] {
   const metadata = { name, namespace };
   const files = mirrors.length === 0 ? {} : { files: mirrorFiles(mirrors) };
-  // A template cannot change: for other machines there is another one.
+  // Templates are immutable, so the name changes with the machine settings.
   const template = `${name}-{{ cat .Values.version .Values.type .Values.disk | sha256sum | trunc 6 }}`;
   return [
     {
@@ -79,7 +79,7 @@ export function workerObjects({
       spec: {
         clusterName: name,
         selector: { matchLabels: { 'cluster.x-k8s.io/cluster-name': name } },
-        // The image of its disk is fetched first.
+        // Allows time to pull the disk image.
         nodeStartupTimeout: '30m',
         unhealthyConditions: ['Unknown', 'False'].map((status) => ({ type: 'Ready', status, timeout: '15m' })),
       },
@@ -87,7 +87,10 @@ export function workerObjects({
   ];
 }
 
-/** Its disk lasts: whoever began anew after each start would come too late to join, because the token is of no use by then. */
+/**
+ * A VM with a persistent disk. With an ephemeral disk it would have to rejoin after each restart, when its token has
+ * expired.
+ */
 const virtualMachine = (version: string, type: string, disk: string) => ({
   runStrategy: 'Always',
   instancetype: { kind: 'VirtualMachineClusterInstancetype', name: type },
@@ -95,7 +98,7 @@ const virtualMachine = (version: string, type: string, disk: string) => ({
     {
       metadata: { name: 'system' },
       spec: {
-        // The machine below pulls the image, from its mirrors where it has some.
+        // The host node pulls the image, using its mirrors if it has any.
         source: {
           registry: { url: `docker://${workerImage(version)}`, pullMethod: 'node' },
         },
@@ -105,12 +108,12 @@ const virtualMachine = (version: string, type: string, disk: string) => ({
   ],
   template: {
     spec: {
-      // Cluster API drains it when the machine below is drained.
+      // Cluster API drains the VM when its host node is drained.
       evictionStrategy: 'External',
       domain: {
         devices: {
           disks: [{ name: 'system', disk: { bus: 'virtio' } }],
-          // Nodes have to know their own addresses, which is that of their pod only in this way.
+          // A node must know its own address, and only bridge mode gives the VM the address of its pod.
           interfaces: [{ name: 'default', bridge: {} }],
         },
       },

@@ -10,7 +10,7 @@ import { subnetRule } from './cluster-subnets.ts';
 import { workerImage, workerObjects } from './cluster-workers.ts';
 import { instanceType } from './instance-type.ts';
 
-/** Those that workers have an image of. */
+/** The versions for which a worker image exists. */
 const versions = ['v1.34.1', 'v1.33.5', 'v1.32.1'];
 
 export const kubernetes = defineService({
@@ -36,7 +36,7 @@ export const kubernetes = defineService({
   first: clusterEtcd,
   objects: ({ name, namespace, values, facts }) => {
     const { version, type, disk } = values;
-    // It is in no namespace, and has to differ from those of other tenants.
+    // A DataStore is cluster-scoped, so its name must be unique across tenants.
     const dataStore = `${namespace}.${name}`;
     const network = {
       id: `${namespace}.${name}`,
@@ -57,7 +57,7 @@ export const kubernetes = defineService({
   minutes: 30,
   images: [
     ...cilium.images,
-    // Kamaji takes the CoreDNS of its own kubeadm, and the Konnectivity of the cluster's minor.
+    // Kamaji uses the CoreDNS version of its own kubeadm, and the Konnectivity version of the cluster's minor release.
     'registry.k8s.io/coredns/coredns:v1.13.1',
     ...versions.flatMap((version) => [
       workerImage(version),
@@ -75,13 +75,13 @@ export const kubernetes = defineService({
 
 const etcdOf = (name: string) => `${clusterEtcd.id}-${name}`;
 
-/** Cluster API calls it so. */
+/** The name that Cluster API gives the Secret. */
 const kubeconfigOf = (name: string) => `${name}-kubeconfig`;
 
 const networkValues = {
   ipam: { mode: 'kubernetes' },
   operator: { replicas: 1 },
   hubble: { enabled: false },
-  // Its packets travel inside of those of the pod network here, and have to fit.
+  // Its packets are encapsulated in those of the host pod network and must fit.
   MTU: 1350,
 };

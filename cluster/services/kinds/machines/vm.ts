@@ -24,12 +24,12 @@ export const vm = defineService({
         instancetype: { kind: 'VirtualMachineClusterInstancetype', name: values.type },
         template: {
           spec: {
-            // It cannot move to where its disk is not, and would hold every drain.
+            // With one node it cannot migrate and would block every drain.
             ...(Math.min(facts.nodes, facts.storageNodes) > 1 ? {} : { evictionStrategy: 'None' }),
             domain: {
               devices: {
                 disks: ['disk', 'cloud-init'].map((disk) => ({ name: disk, disk: { bus: 'virtio' } })),
-                // Its address inside stays the same when it moves to another node.
+                // Its internal address stays the same when it migrates.
                 interfaces: [{ name: 'default', masquerade: {} }],
               },
             },

@@ -15,14 +15,14 @@ function filesWith(mirrors: object): Record<string, string | undefined> {
 
 const pulls = 'capabilities = ["pull", "resolve"]';
 
-describe('workers of the cluster of a tenant', () => {
-  it('ask the mirrors of the rack before the registry itself', () => {
+describe('workers of a tenant cluster', () => {
+  it('try the mirrors of the rack before the upstream registry', () => {
     expect(filesWith({ 'quay.io': { endpoints: ['https://a.lab'] } })).toEqual({
       '/etc/containerd/certs.d/quay.io/hosts.toml': `[host]\n[host."https://a.lab"]\n${pulls}\noverride_path = false\n`,
     });
   });
 
-  it('never ask the registry itself where the machines do not', () => {
+  it('do not fall back to the upstream registry if the machines do not', () => {
     const endpoints = ['https://a.lab/v2/all', 'https://b.lab/v2/all'];
     const settings = `${pulls}\noverride_path = true\n`;
     expect(filesWith({ '*': { endpoints, overridePath: true, fallback: false } })).toEqual({
@@ -30,7 +30,7 @@ describe('workers of the cluster of a tenant', () => {
     });
   });
 
-  it('are not sent into the network of the machines, which is closed to them', () => {
+  it('do not use mirrors in the machine network, which they cannot reach', () => {
     const closed = 'http://10.0.0.1:5000';
     const files = filesWith({
       'quay.io': { endpoints: [closed] },

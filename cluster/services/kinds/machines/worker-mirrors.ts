@@ -1,8 +1,8 @@
 import type { ImageMirror } from '../../../catalog/image-mirrors.ts';
 
 /**
- * The files by which containerd on a worker of a tenant's cluster finds the mirrors of the rack (containerd, docs/hosts.md).
- * The images of Cluster API have it read this folder (image-builder, its config.toml).
+ * The files that point containerd on a tenant worker at the rack's mirrors (containerd, docs/hosts.md). The Cluster API
+ * images are configured to read this folder (image-builder, config.toml).
  */
 export const mirrorFiles = (mirrors: readonly ImageMirror[]) =>
   mirrors.map((mirror) => ({
@@ -10,11 +10,11 @@ export const mirrorFiles = (mirrors: readonly ImageMirror[]) =>
     content: hostsText(mirror),
   }));
 
-/** `server` is asked last, and is the registry itself unless another one is named. */
+/** `server` is tried last and defaults to the upstream registry. */
 function hostsText({ endpoints, overridePath = false, fallback }: ImageMirror): string {
   const settings = `capabilities = ["pull", "resolve"]\noverride_path = ${overridePath}\n`;
   const quoted = endpoints.map((url) => JSON.stringify(url));
   const last = fallback ? '' : `server = ${quoted.pop()}\n${settings}`;
-  // Up to 1.7 a file without this table is passed over.
+  // containerd up to 1.7 ignores a file without this table.
   return `${last}[host]\n${quoted.map((url) => `[host.${url}]\n${settings}`).join('')}`;
 }

@@ -20,7 +20,7 @@ export const balancer = defineService({
   objects: ({ name, namespace, values, facts }) => {
     const settings = [
       'global',
-      // Of itself it makes room for as many as there may be open files, which are far too many here. Each takes up to 34 KiB.
+      // The default follows the open file limit, which is far too high here. Each connection uses up to 34 KiB.
       `  maxconn {{ mul 16 ${mebibytesOf('memory')} }}`,
       'resolvers cluster',
       '  parse-resolv-conf',
@@ -34,7 +34,7 @@ export const balancer = defineService({
       '  default_backend targets',
       'backend targets',
       '  balance leastconn',
-      // It begins without the targets that have no address yet.
+      // Start even if some targets do not resolve yet.
       '  default-server check resolvers cluster init-addr last,libc,none',
       '{{- range $index, $target := splitList "," .Values.targets }}',
       `  server target-{{ add1 $index }} ${fullAddress('$target', facts.dnsDomain)}`,

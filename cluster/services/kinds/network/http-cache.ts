@@ -32,7 +32,8 @@ export const httpCache = defineService({
       user: 101,
       volume: {
         path: '/cache',
-        // Each copy has its own, which goes with it: on another node it begins with nothing instead of waiting for this one.
+        // Each replica has its own ephemeral volume, so on another node it starts empty instead of waiting for this
+        // one.
         source: { ephemeral: { volumeClaimTemplate: { spec: claimOf(values.size, 'local') } } },
       },
     });
@@ -41,7 +42,7 @@ export const httpCache = defineService({
   access: (order) => `${atOutsideAddress(order)}, port ${order.values.port}`,
 });
 
-/** Room is left on the volume for what has just come and is not counted yet. */
+/** The nginx config. The cache limit leaves headroom on the volume for new files that are not counted yet. */
 const settingsFor = (origin: string, keptMebibytes: string, dnsDomain: string) => `worker_processes 2;
 pid /cache/nginx.pid;
 error_log /dev/stderr warn;

@@ -8,20 +8,20 @@ interface Proxy {
   readonly namespace: string;
   readonly values: Readonly<Record<'replicas' | 'port' | 'cpu' | 'memory', string>>;
   readonly image: string;
-  /** The path of its settings follows. */
+  /** The config file path is appended. */
   readonly command: readonly string[];
   readonly settings: string;
-  /** Of the image; it owns the files in `volume`. */
+  /** The UID of the image. It owns the files in `volume`. */
   readonly user: number;
   readonly volume?: { readonly path: string; readonly source: object };
 }
 
-/** Where it listens: without rights of its own it gets no port below 1024. */
+/** The listen port. An unprivileged process cannot bind below 1024. */
 export const proxyPort = 8080;
 
 const settingsMark = 'rackwright.dev/settings';
 
-/** Copies of a proxy on nodes of their own, behind an address for the outside. */
+/** Proxy replicas on separate nodes, behind a LoadBalancer Service. */
 export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
   const { name, namespace, values, image, command, settings, user, volume } = proxy;
   const replicas = unquoted(values.replicas);
@@ -38,10 +38,10 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
       spec: {
         replicas,
         selector: { matchLabels: pods },
-        // There may be no node for one more than these.
+        // There may be no spare node for a surge pod.
         strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
         template: {
-          // As a part of the pods, settings that change reach them at once: these are then made anew.
+          // The config is part of the pod template, so a change restarts the pods immediately.
           metadata: { labels: pods, annotations: { [settingsMark]: settings } },
           spec: {
             affinity: oneANode(pods),
@@ -83,6 +83,9 @@ const disruptionBudget = (name: string, namespace: string, matchLabels: object):
   spec: { maxUnavailable: 1, selector: { matchLabels } },
 });
 
-/** In a template: an address whose name has no dot is one of a Service beside the proxy; proxies ask DNS for full names only. */
+/**
+ * A template expression that expands a name without dots to a Service in the proxy's namespace. The proxies resolve
+ * only fully qualified names.
+ */
 export const fullAddress = (address: string, dnsDomain: string): string =>
   `{{ regexReplaceAll "^(https?://)?([^.:/]+)(:[0-9]+)?$" ${address} (print "$1$2." $.Release.Namespace ".svc.${dnsDomain}$3") }}`;

@@ -36,7 +36,7 @@ export const vpn = defineService({
         kind: 'StatefulSet',
         metadata: { name, namespace },
         spec: {
-          // Its keys lie in files that no second one could write, too.
+          // Its keys are in files that a second replica could not share.
           replicas: 1,
           serviceName: name,
           selector: { matchLabels: pods },
@@ -44,13 +44,14 @@ export const vpn = defineService({
             metadata: { labels: pods },
             spec: {
               automountServiceAccountToken: false,
-              // There is no image for others.
+              // The image exists only for amd64.
               nodeSelector: { 'kubernetes.io/arch': 'amd64' },
               initContainers: [
                 {
                   name: 'settings',
                   image,
-                  // Only the first time: later it writes there itself. Without a port it would take any, which no Service knows.
+                  // Only on first start; afterwards Outline maintains the file. Without a port it would pick one that
+                  // the Service does not expose.
                   command: ['sh', '-c', 'test -e "$0" || echo "$1" > "$0"'],
                   args: [`${state}/shadowbox_server_config.json`, settings],
                   volumeMounts: [data],
