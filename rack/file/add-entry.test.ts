@@ -6,8 +6,8 @@ import { addEntry } from './add-entry.ts';
 const entry = ['  # new', '  - name: node-9', '    address: 10.0.0.9'];
 const linesOf = (text = '') => text.split('\n');
 
-describe('one more machine in a rack file', () => {
-  it.each(['three-nodes', 'storage-rack'])('leaves each line of the example %s as it was', (name) => {
+describe('adding a machine to a rack file', () => {
+  it.each(['three-nodes', 'storage-rack'])('preserves every line of the example %s', (name) => {
     const text = readFileSync(`examples/${name}/rack.yaml`, 'utf8');
     const added = addEntry(text, entry);
     const at = linesOf(added).indexOf('  # new');
@@ -16,20 +16,20 @@ describe('one more machine in a rack file', () => {
     expect(machines.at(-1)?.name).toBe('node-9');
   });
 
-  it('stands as far in as the others, before what follows them', () => {
+  it('indents the entry like the others and inserts it before the next key', () => {
     const text = 'machines:\n- name: a # first\n\n# of Flux\nflux: 1\n';
     expect(addEntry(text, entry)).toBe(
       'machines:\n- name: a # first\n# new\n- name: node-9\n  address: 10.0.0.9\n\n# of Flux\nflux: 1\n',
     );
   });
 
-  it('is the first one where there was none', () => {
+  it('adds the first entry to an empty or missing list', () => {
     const machines = [{ name: 'node-9', address: '10.0.0.9' }];
     expect(parse(addEntry('name: x\nmachines: []\nflux: 1\n', entry) ?? '')).toEqual({ name: 'x', machines, flux: 1 });
     expect(parse(addEntry('name: x\n', entry) ?? '')).toEqual({ name: 'x', machines });
   });
 
-  it('is given up where lines cannot be added without a change of others', () => {
+  it('returns undefined if the entry cannot be added without changing other lines', () => {
     expect(addEntry('machines: [{ name: a }]\n', entry)).toBeUndefined();
     expect(addEntry('machines:\n  - name: a\n    note: |+\n      text\n\n\nflux: 1\n', entry)).toBeUndefined();
   });

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { isMap, isSeq, parseDocument } from 'yaml';
 
 /**
- * The text of a rack file with one more machine behind its others, and every other character as it was. `entry`: its lines, indented by
- * two. `undefined` where that cannot be done by adding lines, such as with machines that stand in brackets.
+ * Appends a machine to the text of a rack file, preserving every other character. `entry` holds its lines, indented by
+ * two spaces. Returns `undefined` if inserting lines is not enough, for example when `machines` is a flow sequence.
  */
 export function addEntry(text: string, entry: readonly string[]): string | undefined {
   const { contents } = parseDocument(text);
@@ -25,7 +25,7 @@ export function addEntry(text: string, entry: readonly string[]): string | undef
   return checked(text, before + lines.replaceAll(/^ {2}/gm, indent) + after);
 }
 
-/** The new text, when it says all that the old one says and has one machine more. */
+/** Returns the new text only if it parses to the old values plus one machine. */
 function checked(before: string, after: string): string | undefined {
   const [old, { machines = [], ...rest }] = [valuesOf(before), valuesOf(after)];
   return isDeepStrictEqual({ ...rest, machines: machines.slice(0, -1) }, { ...old, machines: old.machines ?? [] })

@@ -1,4 +1,4 @@
-/** A rack file in which nothing is wrong. */
+/** A valid rack file. */
 export const rack = `apiVersion: rackwright.dev/v1alpha1
 kind: Rack
 name: lab
@@ -34,20 +34,20 @@ flux:
     tag: latest
 `;
 
-/** A class named `big`, whose keys begin on line 17. */
+/** Adds a class named `big`, whose keys start on line 17. */
 export const withClass = (text: string, keys: string) =>
   text.replace('machines:', `classes:\n  big: {\n    ${keys} }\nmachines:`);
 const choosing =
   'role: worker,\n    disk: { serial: X },\n    selector: machine.memoryGB > 1.0,\n    count: 2,\n    addresses: 10.0.0.50-10.0.0.59';
-/** The network of node-1, on line 26. */
+/** Sets the network of node-1, on line 26. */
 const withNetwork = (text: string, keys: string) =>
   text.replace(/    disk:\n      model: PM9A3\n/, `    disk: { serial: S2 }\n    network: { ${keys} }\n`);
 
-/** In front, so that all other lines are found by their distance from it. */
+/** Prepends the platform as one line, so all other lines shift by exactly one. */
 const withPlatform = (more: string) => (text: string) =>
   `platform: { profile: minimal${more === '' ? '' : `, ${more}`} }\n${text}`;
 
-/** What is wrong, how a rack file comes to be so, and what is said of it. */
+/** Invalid rack files: a description, the edit that breaks the file, and the expected problem. */
 export const badRackFiles: readonly [string, (text: string) => string, { path: string; line: number; says: RegExp }][] =
   [
     [
@@ -61,7 +61,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines[1].disk.modell', line: 27, says: /unknown key; allowed here: serial, wwid, slot, model/ },
     ],
     [
-      'a machine to wake without a MAC address',
+      'Wake-on-LAN without a MAC address',
       (text) =>
         text.replace(
           'mac: 52:54:00:00:00:02',
@@ -70,7 +70,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines[1].power.wakeOnLan', line: 25, says: /the entry has none; allowed: with a mac/ },
     ],
     [
-      'two machines behind one management controller that cannot tell them apart',
+      'two machines that share a BMC and have no UUID',
       (text) => text.replaceAll('    address: 10', '    bmc: { address: 10.0.1.9 }\n    address: 10'),
       { path: 'machines[0].uuid', line: 16, says: /10\.0\.1\.9 has several machines, and tells them by it/ },
     ],
@@ -84,7 +84,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       },
     ],
     [
-      'an address that is the VIP',
+      'a machine address that equals the VIP',
       (text) => text.replace('10.0.0.12', '10.0.0.10'),
       { path: 'machines[1].address', line: 25, says: /used twice; the first is network\.vip/ },
     ],
@@ -94,7 +94,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'network.vip', line: 11, says: /outside network\.subnet; allowed: an address in 10\.0\.0\.0\/24/ },
     ],
     [
-      'a Talos version that is not supported',
+      'an unsupported Talos version',
       (text) => text.replace('v1.13.9', 'v1.9.4'),
       {
         path: 'talos.version',
@@ -103,12 +103,12 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       },
     ],
     [
-      'a Kubernetes version that this Talos does not run',
+      'a Kubernetes version that the Talos version does not support',
       (text) => text.replace('v1.34.1', 'v1.28.0'),
       { path: 'kubernetes.version', line: 7, says: /allowed: v1\.31\.x to v1\.36\.x/ },
     ],
     [
-      'a VIP that is the address of the network itself',
+      'a VIP that is the network address',
       (text) => text.replace('vip: 10.0.0.10', 'vip: 10.0.0.0'),
       {
         path: 'network.vip',
@@ -117,7 +117,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       },
     ],
     [
-      'a service network over the network of the machines',
+      'a service subnet that overlaps the machine subnet',
       (text) => text.replace('machines:', 'cluster:\n  serviceSubnet: 10.0.0.0/16\nmachines:'),
       { path: 'cluster.serviceSubnet', line: 16, says: /overlaps network\.subnet 10\.0\.0\.0\/24/ },
     ],
@@ -127,27 +127,27 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'boot.ports.tftp', line: 13, says: /67 is boot\.ports\.dhcp too/ },
     ],
     [
-      'a way to boot that nobody knows',
+      'an unknown boot method',
       (text) => text.replace('boot:', 'boot:\n  through: floppy'),
       { path: 'boot.through', line: 13, says: /auto.*uefi-http.*uefi-tftp.*ipxe/ },
     ],
     [
-      'a machine that says nothing under boot',
+      'an empty boot section on a machine',
       (text) => text.replace('    disk:\n      serial: S1', '    disk: { serial: S1 }\n    boot: {}'),
       { path: 'machines[0].boot', line: 21, says: /must have through, localDisk or both/ },
     ],
     [
-      'addresses for firmware, and none to give',
+      'firmware-only DHCP without an address pool',
       (text) => text.replace('boot:', 'boot:\n  dhcp: firmware'),
       { path: 'boot.dhcp', line: 13, says: /firmware gives addresses and boot\.pool names none/ },
     ],
     [
-      'iPXE where only firmware gets an address',
+      'iPXE with firmware-only DHCP',
       (text) => text.replace('boot:', 'boot:\n  dhcp: firmware\n  pool: 10.0.0.200-10.0.0.210\n  through: ipxe'),
       { path: 'boot.through', line: 15, says: /ipxe, which gets no address with boot\.dhcp: firmware/ },
     ],
     [
-      'what only iPXE hands over where only firmware gets an address',
+      'a maintenance config, which needs iPXE, with firmware-only DHCP',
       (text) =>
         text.replace(
           'boot:',
@@ -160,7 +160,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       },
     ],
     [
-      'a machine with a way of its own where another server answers all alike',
+      'a per-machine boot method with DHCP off',
       (text) =>
         text
           .replace('boot:', 'boot:\n  dhcp: off')
@@ -168,19 +168,19 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines[0].boot.through', line: 22, says: /another server says one thing to all; allowed: auto/ },
     ],
     [
-      'a way to the disk where we answer nobody',
+      'a local-disk boot method that needs DHCP replies, with DHCP off',
       (text) => text.replace('boot:', 'boot:\n  dhcp: off\n  localDisk: exit'),
       { path: 'boot.localDisk', line: 14, says: /needs our replies, and boot\.dhcp is off; allowed: silence/ },
     ],
     [
-      'a disk that is to be larger than it may be',
+      'a minimum disk size above the maximum',
       (text) => text.replace('model: PM9A3', 'minSizeGB: 9\n      maxSizeGB: 8'),
       { path: 'machines[1].disk', line: 26, says: /minSizeGB above its maxSizeGB/ },
     ],
     [
-      'a number where a text is meant',
+      'a number instead of a string',
       (text) => text.replace('serial: S1', 'serial: 123'),
-      { path: 'machines[0].disk.serial', line: 21, says: /must be a string: put it in quotes/ },
+      { path: 'machines[0].disk.serial', line: 21, says: /must be a string \(put it in quotes\)/ },
     ],
     [
       'a missing key',
@@ -193,7 +193,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines[1].role', line: 23, says: /allowed: controlplane, worker/ },
     ],
     [
-      'a machine that nobody could recognise',
+      'a machine with neither UUID nor MAC address',
       (text) => text.replace('    mac: 52:54:00:00:00:02\n', ''),
       { path: 'machines[1]', line: 22, says: /uuid or a mac/ },
     ],
@@ -203,27 +203,27 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines', line: 15, says: /odd number/ },
     ],
     [
-      'a key written twice',
+      'a duplicate key',
       (text) => text.replace('kind: Rack', 'kind: Rack\nkind: Rack'),
       { path: '', line: 3, says: /Map keys must be unique/ },
     ],
     [
-      'a class that is not there',
+      'an undefined class',
       (text) => text.replace('name: node-1', 'name: node-1\n    class: big'),
       { path: 'machines[1].class', line: 23, says: /there is no class big; there are no classes/ },
     ],
     [
-      'a machine whose class is for another role',
+      'a machine whose class has a different role',
       (text) => withClass(text, 'role: controlplane').replace('name: node-1', 'name: node-1\n    class: big'),
       { path: 'machines[1].role', line: 27, says: /is worker, but its class big is for a controlplane/ },
     ],
     [
-      'a machine that nobody gives a disk',
+      'a machine without a disk selector',
       (text) => withClass(text, 'role: worker').replace(/    disk:\n      model: PM9A3\n/, '    class: big\n'),
       { path: 'machines[1].disk', line: 25, says: /is missing in it or in its class big/ },
     ],
     [
-      'a class whose addresses are those of a machine',
+      'a class address range that contains a machine address',
       (text) => withClass(text, choosing.replace('10.0.0.50', '10.0.0.12')),
       { path: 'classes.big.addresses', line: 21, says: /holds the address of machines\[1\]\.address/ },
     ],
@@ -238,7 +238,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'classes.big', line: 16, says: /selector and count together/ },
     ],
     [
-      'a bond of one machine for all of a class',
+      'a class bond that selects its members by MAC address',
       (text) =>
         withClass(
           text,
@@ -252,17 +252,17 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines[1].network.bond.lacpRate', line: 27, says: /only with 802\.3ad/ },
     ],
     [
-      'a VLAN that is there twice',
+      'a duplicate VLAN',
       (text) => withNetwork(text, 'vlan: 20, vlans: [{ id: 20 }]'),
       { path: 'machines[1].network.vlans[0].id', line: 27, says: /20 is there twice/ },
     ],
     [
-      'an address beside DHCP',
+      'a static address together with DHCP',
       (text) => withNetwork(text, 'vlans: [{ id: 20, dhcp: true, address: 10.1.0.1/24 }]'),
       { path: 'machines[1].network.vlans[0].address', line: 27, says: /stands beside dhcp: true/ },
     ],
     [
-      'a router that nobody reaches',
+      'a route whose gateway is outside the subnet',
       (text) =>
         withNetwork(text, "vlans: [{ id: 20, address: 10.1.0.1/24, routes: [{ to: 10.9.0.0/16, via: '10.2.0.1' }] }]"),
       {
@@ -272,42 +272,42 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       },
     ],
     [
-      'an installer beside a schematic',
+      'an installer together with a schematic',
       (text) => text.replace('version: v1.13.9', 'version: v1.13.9\n  installer: x\n  schematic: {}'),
       { path: 'talos.installer', line: 6, says: /both installer and schematic/ },
     ],
     [
-      'an installer that its Talos never had',
+      'an installer that does not exist for the Talos version',
       (text) => text.replace('version: v1.13.9', 'version: v1.14.5\n  installer: ghcr.io/siderolabs/installer'),
       { path: 'talos.installer', line: 6, says: /does not exist for Talos v1\.14\.5; allowed: .* schematic/ },
     ],
     [
-      'a factory for the plain installer',
+      'an Image Factory without a schematic',
       (text) => text.replace('version: v1.13.9', 'version: v1.13.9\n  factory: factory.lab'),
       { path: 'talos.factory', line: 6, says: /no effect without a schematic/ },
     ],
     [
-      'subnets of kubelets that a machine is not in',
+      'kubelet subnets that exclude a machine',
       (text) => text.replace('boot:', 'cluster: { kubeletSubnets: [10.0.0.8/30] }\nboot:'),
       { path: 'cluster.kubeletSubnets', line: 12, says: /holds no address of node-1/ },
     ],
     [
-      'a patch that is a file and inline',
+      'a patch with both file and inline',
       (text) => text.replace('boot:', 'patches: { all: [{ file: x, inline: y }] }\nboot:'),
       { path: 'patches.all[0]', line: 12, says: /either file or inline/ },
     ],
     [
-      'a mirror with a password in its address',
+      'a mirror with a password in its URL',
       (text) => text.replace('boot:', "registries: { mirrors: { x: { endpoints: ['http://a:b@c'] } } }\nboot:"),
       { path: 'registries.mirrors.x.endpoints[0]', line: 12, says: /hold no password/ },
     ],
     [
-      'no machine at all',
+      'no machines',
       (text) => text.replace(/machines:\n[^]*?flux:/, 'flux:'),
       { path: 'machines', line: 1, says: /names no machine, and no class has a selector/ },
     ],
     [
-      'a Flux source that is no address',
+      'a Flux source with an invalid URL',
       (text) =>
         text.replace(
           /flux:[^]*/,
@@ -316,39 +316,39 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'flux.source.url', line: 28, says: /^(?!.*password)[^]*must begin with https/ },
     ],
     [
-      'addresses of Services that a machine has',
+      'Service addresses that include the VIP',
       withPlatform('without: [linstor], serviceAddresses: [10.0.0.9-10.0.0.20]'),
       { path: 'platform.serviceAddresses[0]', line: 1, says: /holds the address of network\.vip/ },
     ],
     [
-      'addresses of Services outside of the network',
+      'Service addresses outside the subnet',
       withPlatform('without: [linstor], serviceAddresses: [10.9.0.9-10.9.0.20]'),
       { path: 'platform.serviceAddresses[0]', line: 1, says: /is outside network\.subnet/ },
     ],
     [
-      'a component that there is not',
+      'an unknown component',
       withPlatform('without: [linstor], with: [cillium]'),
       { path: 'platform.with[0]', line: 1, says: /there is no component cillium; allowed: .*\bcilium, / },
     ],
     [
-      'a platform without what a part of it needs',
+      'a platform without a dependency of one of its components',
       withPlatform('without: [cert-manager]'),
       { path: 'platform.without[0]', line: 1, says: /linstor needs cert-manager; allowed: leave out both/ },
     ],
     [
-      'a pod network beside that of Talos',
+      'two CNIs',
       (text) => withPlatform('without: [linstor]')(text).replace('boot:', 'cluster: { cni: flannel }\nboot:'),
       { path: 'platform', line: 1, says: /brings the pod network cilium, and cluster\.cni brings flannel/ },
     ],
     [
-      'neither a source for Flux nor a platform',
+      'neither a Flux source nor a platform',
       (text) => text.replace(/flux:[^]*/, 'flux: { manifest: i }\n'),
       { path: 'flux.source', line: 28, says: /is missing; allowed: a source, or a platform that `up` installs/ },
     ],
     [
-      'a platform without a pod network and without a source',
+      'a platform with neither a CNI nor a Flux source',
       (text) => withPlatform('without: [linstor, cilium]')(text).replace(/flux:[^]*/, 'flux: { manifest: i }\n'),
-      { path: 'flux.source', line: 29, says: /nothing brings a pod network/ },
+      { path: 'flux.source', line: 29, says: /nothing installs a CNI/ },
     ],
-    ['what is no YAML', (text) => text.replace('name: lab', 'name: [lab'), { path: '', line: 4, says: /./ }],
+    ['invalid YAML', (text) => text.replace('name: lab', 'name: [lab'), { path: '', line: 4, says: /./ }],
   ];

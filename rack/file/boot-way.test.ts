@@ -17,12 +17,12 @@ const rackWith = (rack: Partial<RackSpec['boot']>, own: Partial<typeof entry> = 
   machines: [{ ...entry, ...own }],
 });
 
-describe('the way that the rack file names', () => {
-  it('is none where the file says nothing of it', () => {
+describe('boot settings from the rack file', () => {
+  it('adds nothing if the rack file sets none', () => {
     expect([withBootWay(boot, example), withBootWay(disk, example)]).toEqual([boot, disk]);
   });
 
-  it('is that of the machine before that of the rack', () => {
+  it("prefers the machine's setting to the rack's", () => {
     const rack = { through: 'uefi-http', localDisk: 'exit' } as const;
     expect(withBootWay(boot, rackWith(rack))).toEqual({ ...boot, through: 'uefi-http' });
     expect(withBootWay(disk, rackWith(rack))).toEqual({ ...disk, through: 'exit' });
@@ -32,7 +32,7 @@ describe('the way that the rack file names', () => {
     expect(withBootWay(boot, rackWith(rack, { boot: { through: 'auto' } }))).toEqual(boot);
   });
 
-  it('gives a machine of the file the documents of rack, class and machine, in this order', () => {
+  it('passes the maintenance configs of rack, class and machine, in that order', () => {
     const classes = { big: { maintenanceConfig: [document('class')] } };
     const own = { class: 'big', maintenanceConfig: [document('own')] };
     const spec = rackWith({ maintenanceConfig: [document('rack')] }, own, { classes });
@@ -41,7 +41,7 @@ describe('the way that the rack file names', () => {
     expect([...(config ?? '').matchAll(/name: (\w+)/g)].map(([, name]) => name)).toEqual(['rack', 'class', 'own']);
   });
 
-  it('gives no document to a stranger, however it was let in, nor to a machine that is held', () => {
+  it('passes no maintenance config to an unknown or held machine', () => {
     const spec = rackWith({ maintenanceConfig: [document('rack')] });
     expect(withBootWay({ kind: 'boot' }, spec)).toEqual({ kind: 'boot' });
     expect(withBootWay({ kind: 'boot', machine: 'mac-of-a-candidate' }, spec)).not.toHaveProperty('config');

@@ -3,8 +3,9 @@ import type { BootIntent } from '../../pxe/index.ts';
 import { renderMaintenanceConfig } from '../../talos/index.ts';
 
 /**
- * The same intent with what the rack file says of the way: by what the machine boots, how it is sent to its disk, and what
- * Talos starts with in maintenance mode. That goes to machines of the rack file alone, never to a stranger who is let in.
+ * Adds the rack file's boot settings to an intent: the network boot method, how the machine is sent to its local disk,
+ * and the config that Talos starts with in maintenance mode. Only machines in the rack file get that config, never an
+ * unknown machine that is allowed to boot.
  */
 export function withBootWay(intent: BootIntent, spec: RackSpec): BootIntent {
   if (intent.kind === 'hold') return intent;
@@ -22,7 +23,7 @@ export function withBootWay(intent: BootIntent, spec: RackSpec): BootIntent {
   };
 }
 
-/** What a machine gets when it boots: that of the rack, of its class and its own, in this order. */
+/** Returns a machine's maintenance config: the documents of the rack, its class and the machine, in that order. */
 export function maintenanceConfigOf(
   { boot, classes = {} }: RackSpec,
   { class: of, maintenanceConfig = [] }: MachineSpec,

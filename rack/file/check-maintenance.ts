@@ -10,8 +10,8 @@ interface Problem {
 }
 
 /**
- * What is wrong with the maintenance configs of a rack file: each piece by itself, with its place from `placeIn`, and what
- * a machine would get of several pieces together.
+ * Validates the maintenance configs of a rack file: first each entry on its own, located by `placeIn`, then the
+ * combined config of each machine.
  */
 export function maintenanceProblems(
   spec: RackSpec,
@@ -34,7 +34,7 @@ export function maintenanceProblems(
       .slice(0, 1)
       .map(({ document, message }) => ({
         place: place(['machines', index]),
-        message: `its maintenance config is of several pieces, and ${document} ${message}`,
+        message: `its combined maintenance config is invalid: ${document} ${message}`,
       })),
   );
 }

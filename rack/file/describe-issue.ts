@@ -6,7 +6,7 @@ export interface Problem {
   readonly message: string;
 }
 
-/** A finding of the rack file's schema in words: what is wrong and what is allowed. */
+/** Turns a zod issue of the rack file schema into problems that say what is wrong and what is allowed. */
 export function describeIssue(issue: z.core.$ZodIssue): readonly Problem[] {
   switch (issue.code) {
     case 'unrecognized_keys':
@@ -20,11 +20,11 @@ export function describeIssue(issue: z.core.$ZodIssue): readonly Problem[] {
           path: issue.path,
           message: issue.message.endsWith('received undefined')
             ? `is missing; allowed: ${issue.expected === 'object' ? `the keys ${keysAt(issue.path).join(', ')}` : `a ${issue.expected}`}`
-            : `must be ${/^[aeiou]/.test(issue.expected) ? 'an' : 'a'} ${issue.expected}${issue.expected === 'string' ? ': put it in quotes' : ''}`,
+            : `must be ${/^[aeiou]/.test(issue.expected) ? 'an' : 'a'} ${issue.expected}${issue.expected === 'string' ? ' (put it in quotes)' : ''}`,
         },
       ];
     case 'invalid_value':
-      return [{ path: issue.path, message: `not known; allowed: ${issue.values.map(String).join(', ')}` }];
+      return [{ path: issue.path, message: `unknown value; allowed: ${issue.values.map(String).join(', ')}` }];
     case 'invalid_union':
       if (!issue.path.includes('storage')) return [{ path: issue.path, message: issue.message }];
       return nearest(issue.errors).flatMap((one) => describeIssue({ ...one, path: [...issue.path, ...one.path] }));
@@ -33,7 +33,7 @@ export function describeIssue(issue: z.core.$ZodIssue): readonly Problem[] {
   }
 }
 
-/** Of the forms that a value may have, the findings of that which was most likely meant: it knows most of its keys. */
+/** Returns the issues of the union member that was most likely intended: the one with the fewest unknown keys. */
 function nearest(forms: readonly (readonly z.core.$ZodIssue[])[]): readonly z.core.$ZodIssue[] {
   const strangeness = (issues: readonly z.core.$ZodIssue[]) => {
     const own = issues.filter(({ path }) => path.length === 0);

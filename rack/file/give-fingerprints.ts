@@ -1,8 +1,8 @@
 import type { RackFile } from './parse-rack-file.ts';
 
 /**
- * The rack file with certificates that were compared since it was written, by machine: those that the operator gives now go before those
- * of the file; `where none was given`: those that were read on consoles do not.
+ * Adds certificate fingerprints, keyed by machine name, to a rack file. With `all` (for those that the operator passes)
+ * they override the file. With `where none was given` (for those read from consoles) the file wins.
  */
 export const giveFingerprints = (
   rackFile: RackFile,

@@ -4,11 +4,11 @@ import { checkPatches, type RefusedPatch } from '../../talos/index.ts';
 import { maintenanceProblems } from './check-maintenance.ts';
 import { platformConflicts } from './platform-conflicts.ts';
 
-/** A piece of a Talos config as somebody wrote it, in the rack file or in a file of its own. */
+/** The source text of a config patch, inline in the rack file or in a separate file. */
 export interface PatchText {
   readonly file: string;
   readonly lines: readonly string[];
-  /** Line of the file on which the patch begins. */
+  /** Line of the file on which the patch starts. */
   readonly firstLine: number;
   /** Path of an inline patch in the rack file. */
   readonly path: string;
@@ -20,8 +20,8 @@ interface Problem {
 }
 
 /**
- * What is wrong with the patches and the maintenance configs of a rack file, for each machine that gets them. `sources` has
- * each by its path in the rack file, `place` says where in the rack file a path stands.
+ * Validates the patches and maintenance configs of a rack file for each machine that they apply to. `sources` is keyed
+ * by the patch's path in the rack file, and `place` resolves a path to its location.
  */
 export function judgePatches(
   spec: RackSpec,
@@ -34,7 +34,7 @@ export function judgePatches(
   };
   const refused = patchProblems(spec, sources);
   const machines = machinesToJudge(spec).map(({ machine }) => machine);
-  // With a patch that is refused there is no config to look at.
+  // A rejected patch leaves no config to check for conflicts.
   const conflicts = refused.length > 0 ? [] : platformConflicts(spec, machines);
   return [
     ...refused,
@@ -43,13 +43,13 @@ export function judgePatches(
   ];
 }
 
-/** Each problem once, though a hundred machines may get the patch. */
+/** Reports each problem once, however many machines the patch applies to. */
 function patchProblems(spec: RackSpec, sources: ReadonlyMap<string, PatchText>): Problem[] {
   const seen = new Set<string>();
   return machinesToJudge(spec).flatMap(({ machine, index }) =>
     checkPatches(spec, machine).flatMap((refused) => {
       const source = sources.get(pathOf(refused, machine, index));
-      if (source === undefined) throw new Error('a patch that is not in the rack file was judged');
+      if (source === undefined) throw new Error('a rejected patch has no source in the rack file');
       const problem = { place: placeOf(refused, source), message: refused.message };
       const key = JSON.stringify(problem);
       if (seen.has(key)) return [];
@@ -59,7 +59,7 @@ function patchProblems(spec: RackSpec, sources: ReadonlyMap<string, PatchText>):
   );
 }
 
-/** One machine of each kind: those without patches of their own differ only by role and class. */
+/** Picks representative machines: those without their own patches differ only by role and class. */
 function machinesToJudge(spec: RackSpec): { machine: MachineSpec; index: number }[] {
   const kinds = new Set<string>();
   const named = spec.machines.flatMap((machine, index) => {

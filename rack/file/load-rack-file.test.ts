@@ -35,7 +35,7 @@ async function refusalOf(text: string, files: Readonly<Record<string, string>> =
 }
 
 describe('loadRackFile', () => {
-  it('reads patches from files and keeps inline ones as they were written', async () => {
+  it('loads patches from files and preserves the text of inline patches', async () => {
     const inline =
       '    - file: all.yaml\n    - inline:\n        machine:\n          files: [{ path: /x, permissions: 0644 }]\n';
     const { spec } = await load(rack({ all: inline }), { '/rack/all.yaml': 'machine:\n  sysctls: {}\n' });
@@ -45,11 +45,11 @@ describe('loadRackFile', () => {
     ]);
   });
 
-  it('names the place of a patch whose file is not there', async () => {
+  it('reports the location of a patch whose file is missing', async () => {
     const fault = await refusalOf(rack());
     expect(fault).toMatchObject({ code: 'installer/rack-file-invalid', exitCode: 4 });
     expect(fault.places).toEqual([{ file: 'rack.yaml', path: 'patches.all[0].file', line: 17, column: 7 }]);
-    expect(fault.message).toContain('there is no file all.yaml');
+    expect(fault.message).toContain('file all.yaml not found');
   });
 
   it.each<[string, string, { path: string; line: number; column: number; says: RegExp }]>([
@@ -59,49 +59,49 @@ describe('loadRackFile', () => {
       { path: 'machine.kubelets', line: 2, column: 3, says: /machine\.kubelets: main: is unknown to Talos v1\.13/ },
     ],
     [
-      'a value that Talos would refuse after the merge',
+      'a value that Talos would reject after the merge',
       'machine:\n  features:\n    nodeAddressSortAlgorithm: v9\n',
       { path: 'machine.features.nodeAddressSortAlgorithm', line: 3, column: 5, says: /must be v1 or v2/ },
     ],
-    ['no YAML', 'machine: [\n', { path: '', line: 2, column: 1, says: /is no YAML/ }],
+    ['invalid YAML', 'machine: [\n', { path: '', line: 2, column: 1, says: /is not valid YAML/ }],
     [
-      'another install disk',
+      'a different install disk',
       'machine:\n  install:\n    disk: /dev/sda\n',
       { path: 'machine.install.disk', line: 3, column: 5, says: /must not change the install disk/ },
     ],
     [
-      'another disk selector, by deletion',
+      'a deletion of the disk selector',
       'machine:\n  install:\n    diskSelector:\n      $patch: delete\n',
       { path: 'machine.install.diskSelector.serial', line: 3, column: 5, says: /must not change the install disk/ },
     ],
     [
-      'another endpoint',
+      'a different endpoint',
       'cluster:\n  controlPlane:\n    endpoint: https://elsewhere:6443\n',
-      { path: 'cluster.controlPlane.endpoint', line: 3, column: 5, says: /must not change the endpoint/ },
+      { path: 'cluster.controlPlane.endpoint', line: 3, column: 5, says: /must not change the cluster endpoint/ },
     ],
     [
-      'a secret of the cluster',
+      'a cluster secret',
       'cluster:\n  token: mine\n',
-      { path: 'cluster.token', line: 2, column: 3, says: /must not change the secrets of the cluster/ },
+      { path: 'cluster.token', line: 2, column: 3, says: /must not change the cluster secrets/ },
     ],
     [
-      'another name',
+      'a different hostname',
       'apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: mine\n',
-      { path: 'hostname', line: 3, column: 1, says: /must not change the name of the machine/ },
+      { path: 'hostname', line: 3, column: 1, says: /must not change the hostname/ },
     ],
     [
-      'a JSON patch on a config of several documents',
+      'a JSON patch on a multi-document config',
       '- op: remove\n  path: /cluster\n',
-      { path: '', line: 1, column: 1, says: /takes those only on a config of a single document/ },
+      { path: '', line: 1, column: 1, says: /supports only for single-document configs/ },
     ],
-  ])('refuses a patch with %s, with its place in its own file', async (_what, patch, { says, ...place }) => {
+  ])('rejects a patch with %s and locates it in the patch file', async (_what, patch, { says, ...place }) => {
     const fault = await refusalOf(rack(), { '/rack/all.yaml': patch });
     expect(fault.places[0]).toEqual({ file: 'all.yaml', ...place });
     expect(fault.message).toMatch(says);
     expect(fault.message).toContain(`all.yaml, line ${place.line}, column ${place.column}`);
   });
 
-  it('says where in the rack file an inline patch is wrong, whether it is a mapping or a text', async () => {
+  it('locates an error in an inline patch, written as a mapping or as a string', async () => {
     const mapping = '    - inline:\n        machine:\n          sysctl: {}\n';
     const asMapping = await refusalOf(rack({ all: mapping }));
     expect(asMapping.places).toEqual([
@@ -111,7 +111,7 @@ describe('loadRackFile', () => {
     expect(asText.places).toEqual(asMapping.places);
   });
 
-  it('judges a patch of one machine for that machine, and one of all once', async () => {
+  it('validates a machine patch for that machine and reports a shared patch once', async () => {
     const second = `  - name: node-1
     role: worker
     mac: 52:54:00:00:00:02
@@ -127,7 +127,7 @@ describe('loadRackFile', () => {
     ]);
   });
 
-  it('takes JSON patches for Talos 1.11, whose config is one document, and refuses those that change the disk', async () => {
+  it('accepts JSON patches for the single-document config of Talos 1.11, unless they change the installer', async () => {
     const talos = 'v1.11.6';
     const good = '- op: add\n  path: /machine/sysctls\n  value: { vm.swappiness: "1" }\n';
     await expect(load(rack({ talos }), { '/rack/all.yaml': good })).resolves.toBeDefined();
@@ -136,7 +136,7 @@ describe('loadRackFile', () => {
     expect(fault.message).toMatch(/must not change the installer/);
   });
 
-  it('quotes no value of a patch', async () => {
+  it('never quotes a value from a patch', async () => {
     const fault = await refusalOf(rack(), {
       '/rack/all.yaml': 'cluster:\n  token: CANARY-SECRET\n  x: CANARY-SECRET\n',
     });
@@ -144,14 +144,14 @@ describe('loadRackFile', () => {
   });
 
   it.each([
-    ['no expression', 'machine.memoryGB >', /no expression that can be judged: .* at character/],
+    ['not an expression', 'machine.memoryGB >', /not a valid CEL expression: .* at character/],
     [
-      'over a fact that there is not',
+      'based on an unknown fact',
       'machine.memory > 1.0',
-      /No such key: memory at character 9; facts of a machine: uuid, macs/,
+      /No such key: memory at character 9; available machine facts: uuid, macs/,
     ],
-    ['no condition', 'machine.uuid', /gives a string; allowed: a condition/],
-  ])('refuses a selector that is %s, with its place', async (_what, selector, says) => {
+    ['not boolean', 'machine.uuid', /evaluates to string; allowed: a boolean expression/],
+  ])('rejects and locates a selector that is %s', async (_what, selector, says) => {
     const big = `{ role: worker, disk: { serial: X }, selector: ${selector}, count: 2, addresses: 10.0.0.50-10.0.0.59 }`;
     const fault = await refusalOf(`${rack({ all: '    - inline: { machine: {} }\n' })}classes:\n  big: ${big}\n`);
     expect(fault.places).toEqual([{ file: 'rack.yaml', path: 'classes.big.selector', line: 19, column: 45 }]);
@@ -169,13 +169,13 @@ describe('loadRackFile', () => {
       expect(spec.boot.maintenanceConfig).toEqual([{ file: 'logs.yaml', inline: logs }]);
     });
 
-    it('are refused with their place when they would do more than a machine in maintenance mode may', async () => {
+    it('are rejected, with their location, if a kind is not allowed in maintenance mode', async () => {
       const fault = await refusalOf(withKey('{ file: more.yaml }'), { '/rack/more.yaml': `${logs}---\n${volume}` });
       expect(fault.places).toEqual([{ file: 'more.yaml', path: '', line: 6, column: 1 }]);
-      expect(fault.message).toMatch(/UserVolumeConfig data is not for a machine in maintenance mode; allowed: /);
+      expect(fault.message).toMatch(/UserVolumeConfig data is not allowed in maintenance mode; allowed: /);
     });
 
-    it('are refused where two pieces of one machine have the same document', async () => {
+    it('are rejected if two entries for one machine contain the same document', async () => {
       const own = '    maintenanceConfig: [{ file: logs.yaml }]\n';
       const text = withKey('{ file: logs.yaml }').replace(
         '    disk: { serial: S1 }\n',
@@ -183,17 +183,17 @@ describe('loadRackFile', () => {
       );
       const fault = await refusalOf(text, { '/rack/logs.yaml': logs });
       expect(fault.message).toMatch(
-        /machines\[0\]: its maintenance config is of several pieces, and KmsgLogConfig logs is there twice/,
+        /machines\[0\]: its combined maintenance config is invalid: KmsgLogConfig logs is defined twice/,
       );
     });
 
-    it('name the file that is not there', async () => {
+    it('report a missing file by name', async () => {
       const fault = await refusalOf(withKey('{ file: none.yaml }'));
       expect(fault.places).toMatchObject([{ path: 'boot.maintenanceConfig[0].file' }]);
     });
   });
 
-  it.each(['three-nodes', 'storage-rack'])('takes examples/%s with its patches', async (name) => {
+  it.each(['three-nodes', 'storage-rack'])('loads examples/%s with its patches', async (name) => {
     const directory = join(import.meta.dirname, '../..', 'examples', name);
     const text = readFileSync(join(directory, 'rack.yaml'), 'utf8');
     const readText = (path: string) => Promise.resolve(readFileSync(path, 'utf8'));

@@ -10,16 +10,16 @@ import { withPlatformPatches } from './platform/platform-patches.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 
 export interface RackFileSource {
-  /** As the operator calls it. */
+  /** The file name as the operator gave it. */
   readonly file: string;
   readonly text: string;
-  /** Folder that paths in the rack file are relative to. */
+  /** Directory that paths in the rack file are relative to. */
   readonly directory: string;
 }
 
 /**
- * Parses a rack file together with the files of its patches, and judges each patch for each machine that gets it. Fault
- * `installer/rack-file-invalid` with every problem, each with its place, in the rack file or in the patch's own file.
+ * Parses a rack file, loads its patch files, and validates each patch for each machine that it applies to. Throws
+ * `installer/rack-file-invalid` with every problem and its location in the rack file or the patch file.
  */
 export async function loadRackFile(
   { file, text, directory }: RackFileSource,
@@ -48,7 +48,7 @@ export async function loadRackFile(
     }
     const content = texts.get(patch.file);
     if (content === undefined) {
-      const message = `there is no file ${patch.file}; allowed: a file beside the rack file`;
+      const message = `file ${patch.file} not found (paths are relative to the rack file)`;
       problems.push({ place: document.place([...path, 'file']), message });
     }
     sources.set(document.place(path).path, {
@@ -60,7 +60,7 @@ export async function loadRackFile(
     return { ...patch, inline: content ?? '{}' };
   });
   if (problems.length === 0 && sources.size > 0) {
-    // It brings all that is known of Talos' config, which most rack files do without.
+    // Imported lazily: it loads the full Talos config schema, which most rack files do not need.
     const { judgePatches } = await import('./judge-patches.ts');
     problems.push(...judgePatches(spec, sources, document.place));
   }
@@ -75,7 +75,7 @@ interface Parsed {
   readonly parsed: RackFile;
 }
 
-/** Whoever keeps an eye on a rack reads the same text again and again, and a thousand machines take a third of a second. */
+/** Caches the last parse. Watching commands reload the same text repeatedly, and 1,000 machines take about 0.3 s. */
 let last: Parsed | undefined;
 
 function parseOnce(file: string, text: string): Parsed {

@@ -14,7 +14,7 @@ function refusalOf(text: string): Fault {
 }
 
 describe('parseRackFile', () => {
-  it('reads a rack file and fills in what it leaves out', () => {
+  it('parses a rack file and fills in defaults', () => {
     const { spec, place } = parseRackFile('rack.yaml', rack);
     expect(spec.machines.map((machine) => machine.name)).toEqual(['cp-1', 'node-1']);
     expect([spec.boot.through, spec.boot.localDisk]).toEqual(['auto', 'silence']);
@@ -28,16 +28,19 @@ describe('parseRackFile', () => {
     });
   });
 
-  it.each(badRackFiles)('refuses %s with its place, exit code 4 and what is allowed', (_what, spoil, expected) => {
-    const spoilt = spoil(rack);
-    expect(spoilt).not.toBe(rack);
-    const fault = refusalOf(spoilt);
-    expect(fault.exitCode).toBe(4);
-    expect(fault.places[0]).toMatchObject({ file: 'rack.yaml', path: expected.path, line: expected.line });
-    expect(fault.message).toMatch(expected.says);
-  });
+  it.each(badRackFiles)(
+    'rejects %s with its location, the allowed values and exit code 4',
+    (_what, spoil, expected) => {
+      const spoilt = spoil(rack);
+      expect(spoilt).not.toBe(rack);
+      const fault = refusalOf(spoilt);
+      expect(fault.exitCode).toBe(4);
+      expect(fault.places[0]).toMatchObject({ file: 'rack.yaml', path: expected.path, line: expected.line });
+      expect(fault.message).toMatch(expected.says);
+    },
+  );
 
-  it('gives machines what their class says, and lets them say otherwise', () => {
+  it('applies class settings to machines and lets machines override them', () => {
     const ofClass =
       'disk: { serial: C }, role: worker, storage: [{ serial: D }], network: { mtu: 9000, vlan: 7 }, boot: { through: ipxe }';
     const text = withClass(rack, ofClass)
@@ -54,11 +57,11 @@ describe('parseRackFile', () => {
     expect(spec.machines[0]).not.toHaveProperty('network');
   });
 
-  it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.0', 'v1.14.0-rc.1'])('takes Talos %s', (version) => {
+  it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.0', 'v1.14.0-rc.1'])('accepts Talos %s', (version) => {
     expect(parseRackFile('rack.yaml', rack.replace('v1.13.9', version)).spec.talos.version).toBe(version);
   });
 
-  it('tells all problems at once', () => {
+  it('reports all problems at once', () => {
     const fault = refusalOf(rack.replace('10.0.0.12', '10.0.0.11').replace('vip: 10.0.0.10', 'vip: 10.9.0.10'));
     expect(fault.places.map((place) => place.path)).toEqual(['network.vip', 'machines[1].address']);
   });

@@ -9,7 +9,7 @@ import { withNeededExtensions } from './platform/needed-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 import { rackFileInvalid } from './rack-file-faults.ts';
 
-/** A rack file that holds together, and a way to say where in it something stands. */
+/** A valid rack file, with a function that resolves a path to its location in the file. */
 export interface RackFile {
   readonly file: string;
   readonly spec: RackSpec;
@@ -17,12 +17,12 @@ export interface RackFile {
 }
 
 /**
- * Parses the text of a rack file. Fault `installer/rack-file-invalid` with every problem, each with line and path.
- * Patches in files of their own are not read, and selectors of classes not judged: `loadRackFile` does that.
+ * Parses the text of a rack file. Throws `installer/rack-file-invalid` with every problem, each with line and path.
+ * Does not read patch files or check class selectors; `loadRackFile` does.
  */
 export const parseRackFile = (file: string, text: string): RackFile => parseRackDocument(readRackDocument(file, text));
 
-/** The same for a text that was read as YAML. */
+/** Like `parseRackFile`, for a document that is already parsed as YAML. */
 export function parseRackDocument(document: RackDocument): RackFile {
   const { file, place, problems, source } = document;
   if (problems.length > 0) throw refusal(file, problems);
@@ -38,7 +38,7 @@ export function parseRackDocument(document: RackDocument): RackFile {
   const spec = withNeededExtensions(withNodeAgent(parsed.data));
   const platform = platformProblems(spec).map(({ path, message }) => ({ place: place(path), message }));
   if (platform.length > 0) throw refusal(file, platform);
-  // Talos reads other things from some texts than a YAML reader of today does: it gets them as they were written.
+  // Inline patches keep their source text, because Talos parses some scalars differently from a YAML 1.2 parser.
   const asWritten = mapPatches(spec, (patch, path) => {
     const written = patch.inline === undefined ? undefined : source([...path, 'inline']);
     return written === undefined ? patch : { ...patch, inline: written.text };
@@ -46,7 +46,10 @@ export function parseRackDocument(document: RackDocument): RackFile {
   return { file, spec: asWritten, place };
 }
 
-/** A rack file that the machines themselves contradict, such as a selector that fits two disks: same shape of fault. */
+/**
+ * Builds the `installer/rack-file-invalid` fault. Also used when the hardware contradicts the rack file, such as a
+ * selector that matches two disks.
+ */
 export function refusal(file: string, problems: readonly { place: Place; message: string }[]) {
   const lines = problems.map(({ place, message }) => {
     const elsewhere = place.file === file ? '' : `${place.file}, `;

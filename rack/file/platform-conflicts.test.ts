@@ -13,32 +13,35 @@ const patched = (version: string, inline: object, layer = 'controlplane') => ({
 });
 const proxy = { cluster: { proxy: { disabled: false } } };
 
-describe('what Flux takes over from Talos', () => {
-  it.each(['v1.11.6', 'v1.13.9', 'v1.14.5', 'v1.15.0'])('is turned off in the first config of %s', async (version) => {
-    const partsOf = async (keys: object) => {
-      const spec = await load({ talos: { version }, ...keys });
-      return ownParts(spec, spec.machines[0]!);
-    };
-    expect(await partsOf({})).toMatchObject({ hasPodNetwork: false, hasProxy: false });
-    const byTalos = { cluster: { cni: 'flannel' }, platform: { profile: 'minimal', without: ['cilium'] } };
-    expect(await partsOf(byTalos)).toMatchObject({ hasPodNetwork: true, hasProxy: true });
-  });
+describe('components that the platform installs instead of Talos', () => {
+  it.each(['v1.11.6', 'v1.13.9', 'v1.14.5', 'v1.15.0'])(
+    'are disabled in the initial config of Talos %s',
+    async (version) => {
+      const partsOf = async (keys: object) => {
+        const spec = await load({ talos: { version }, ...keys });
+        return ownParts(spec, spec.machines[0]!);
+      };
+      expect(await partsOf({})).toMatchObject({ hasPodNetwork: false, hasProxy: false });
+      const byTalos = { cluster: { cni: 'flannel' }, platform: { profile: 'minimal', without: ['cilium'] } };
+      expect(await partsOf(byTalos)).toMatchObject({ hasPodNetwork: true, hasProxy: true });
+    },
+  );
 
   it.each([
-    ['v1.13.9', { cluster: { network: { cni: { name: 'flannel' } } } }, /has Talos bring one, too/],
-    ['v1.13.9', proxy, /turns kube-proxy on/],
+    ['v1.13.9', { cluster: { network: { cni: { name: 'flannel' } } } }, /enables the Talos CNI/],
+    ['v1.13.9', proxy, /enables kube-proxy/],
     [
       'v1.14.5',
       { apiVersion: 'v1alpha1', kind: 'KubeFlannelCNIConfig', backendType: 'vxlan', backendPort: 4789 },
-      /bring one, too/,
+      /enables the Talos CNI/,
     ],
-    ['v1.14.5', { apiVersion: 'v1alpha1', kind: 'KubeProxyConfig', enabled: true }, /turns kube-proxy on/],
-  ])('is not turned on again by a patch for %s: %j', async (version, patch, says) => {
+    ['v1.14.5', { apiVersion: 'v1alpha1', kind: 'KubeProxyConfig', enabled: true }, /enables kube-proxy/],
+  ])('cannot be re-enabled by a patch on Talos %s: %j', async (version, patch, says) => {
     await expect(load(patched(version, patch))).rejects.toThrow(says);
   });
 
   it.each([{ values: { cilium: { kubeProxyReplacement: false } } }, { without: ['cilium'] }])(
-    'is not kube-proxy with %j',
+    'do not include kube-proxy with %j',
     async (more) => {
       const spec = await load({ ...patched('v1.13.9', proxy), platform: { profile: 'minimal', ...more } });
       expect(ownParts(spec, spec.machines[0]!).hasProxy).toBe(true);
@@ -46,7 +49,7 @@ describe('what Flux takes over from Talos', () => {
   );
 });
 
-describe("settings of containerd of the operator's own, beside KubeVirt", () => {
+describe('custom containerd settings together with KubeVirt', () => {
   const path = '/etc/cri/conf.d/20-customization.part';
   const needed = 'device_ownership_from_security_context = true';
   const own = (content: string, layer: string) => ({
@@ -54,16 +57,16 @@ describe("settings of containerd of the operator's own, beside KubeVirt", () => 
     platform: { profile: 'full' },
   });
 
-  it('take the place of ours', async () => {
+  it('replace the generated ones', async () => {
     const spec = await load(own(`a = 1\n${needed}`, 'all'));
     const files = ownParts(spec, spec.machines[0]!).files.filter((one) => one.path === path);
     expect(files).toEqual([{ path, content: `a = 1\n${needed}` }]);
   });
 
   it.each([
-    ['without what it needs', 'a = 1', 'all'],
-    ['as a second file, with which Talos does not boot', needed, 'controlplane'],
-  ])('are refused %s', async (_, content, layer) => {
+    ['without the settings that KubeVirt needs', 'a = 1', 'all'],
+    ['as a second file, which would stop Talos from booting', needed, 'controlplane'],
+  ])('are rejected %s', async (_, content, layer) => {
     await expect(load(own(content, layer))).rejects.toThrow(`under patches.all, with ${needed}`);
   });
 });

@@ -3,7 +3,7 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type OwnParts, ownParts } from '../../talos/index.ts';
 import { createdFiles, withPlatformPatches } from './platform/platform-patches.ts';
 
-/** Where the operator's patches would have Talos do on these machines what the platform does. Each once. */
+/** Lists, without duplicates, where the operator's patches make Talos do something that the platform also does. */
 export function platformConflicts(spec: RackSpec, machines: readonly MachineSpec[]): readonly string[] {
   if (spec.platform === undefined) return [];
   const patched = withPlatformPatches(spec);
@@ -16,9 +16,9 @@ function networkConflicts(spec: RackSpec, { hasPodNetwork, hasProxy }: OwnParts)
   if (!isCozystack(spec) && components.every(({ provides }) => provides !== 'network')) return [];
   const routes = String(dig(spec.platform?.values, 'cilium', 'kubeProxyReplacement')) !== 'false';
   return [
-    ...(hasPodNetwork ? ['brings the pod network, and a patch has Talos bring one, too; allowed: one of the two'] : []),
+    ...(hasPodNetwork ? ['installs a CNI, but a patch also enables the Talos CNI; allowed: one of the two'] : []),
     ...(hasProxy && routes
-      ? ['routes Services by Cilium, and a patch turns kube-proxy on; allowed: one of the two']
+      ? ['replaces kube-proxy with Cilium, but a patch enables kube-proxy; allowed: one of the two']
       : []),
   ];
 }
@@ -26,7 +26,7 @@ function networkConflicts(spec: RackSpec, { hasPodNetwork, hasProxy }: OwnParts)
 const settingsIn = (text: string) => text.match(/\S+ *= *\S+/g) ?? [];
 const tight = (text: string) => text.replaceAll(' ', '');
 
-/** Talos does not get through its boot with a file that is created twice. */
+/** Finds files that both the platform and a patch create. Talos fails to boot if a file is created twice. */
 const fileConflicts = (spec: RackSpec, { files }: OwnParts): string[] =>
   nodeNeeds(spec)
     .flatMap(({ config }) => createdFiles(config))
@@ -35,5 +35,5 @@ const fileConflicts = (spec: RackSpec, { files }: OwnParts): string[] =>
       const settings = settingsIn(content);
       return more.length === 0 && settings.every((one) => tight(only?.content ?? '').includes(tight(one)))
         ? []
-        : `needs ${path}, which a patch writes, too; allowed: one such file, under patches.all, with ${settings.join(' and ')}`;
+        : `needs ${path}, which a patch also writes; allowed: one such file, under patches.all, with ${settings.join(' and ')}`;
     });

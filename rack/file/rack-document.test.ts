@@ -7,8 +7,8 @@ const textStyles = ['BLOCK_LITERAL', 'BLOCK_FOLDED', 'PLAIN', 'QUOTE_DOUBLE', 'Q
 const listStyles = ['block', 'flow'] as const;
 const valuesOf = (text: string) => readRackDocument('rack.yaml', text).values;
 
-describe('a rack file without its places', () => {
-  it('says the same as with them, in each style of YAML', () => {
+describe('parsing a rack file without source positions', () => {
+  it('returns the same values as the full parser for every YAML style', () => {
     const written = fc.tuple(
       fc.dictionary(fc.string({ minLength: 1 }), fc.jsonValue({ maxDepth: 3 }), { minKeys: 1 }),
       fc.constantFrom(...textStyles),
@@ -22,8 +22,8 @@ describe('a rack file without its places', () => {
     );
   });
 
-  it('takes a serial number for a text or a number as it is written', () => {
-    // A number that is too large for one is a text here, and refused there.
+  it('parses a serial number as a string or a number, as the full parser does', () => {
+    // A number that overflows is a string for the fast parser, and is rejected by the full one.
     const serial = fc.stringMatching(/^[0-9A-Za-z+.][0-9A-Za-z_.+-]{0,9}$/).filter((text) => !/e\+?\d{3}/i.test(text));
     fc.assert(
       fc.property(serial, (text) => {
@@ -33,7 +33,7 @@ describe('a rack file without its places', () => {
   });
 
   it.each(['%YAML 1.1\n---\na: yes\n', 'a: &x [1]\nb: *x\n', 'a: !own 1\n'])(
-    'leaves %j to who reads all of YAML',
+    'falls back to the full parser for %j',
     (text) => {
       expect(valuesOf(text)).toEqual(parse(text, { logLevel: 'silent' }));
     },

@@ -3,24 +3,24 @@ import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, type Node, parseDo
 import type { Place } from '../../core/fault.ts';
 import { renderPath } from '../../core/rack-spec/check-rack-spec.ts';
 
-/** A value as it was written, and the line that it begins on. */
+/** The source text of a value, and the line on which it starts. */
 export interface WrittenValue {
   readonly text: string;
   readonly firstLine: number;
 }
 
-/** A YAML text with the place of everything in it. */
+/** A parsed YAML document with source positions. */
 export interface RackDocument {
   readonly file: string;
   readonly values: unknown;
   readonly problems: readonly { readonly place: Place; readonly message: string }[];
-  /** Where a path stands, or the nearest thing above it when it leads nowhere. */
+  /** Returns the location of a path, or of its nearest ancestor if the path does not exist. */
   readonly place: (path: readonly PropertyKey[]) => Place;
-  /** `undefined` when there is none. */
+  /** Returns the source text at a path, or `undefined` if the path does not exist. */
   readonly source: (path: readonly PropertyKey[]) => WrittenValue | undefined;
 }
 
-/** The places are looked for when somebody asks for the first one, which takes longer than all else. */
+/** Parses a rack file as YAML. Source positions are computed on first use, because that is the slowest part. */
 export function readRackDocument(file: string, text: string): RackDocument {
   const values = readPlainly(text);
   let found: Places | undefined;
@@ -60,8 +60,8 @@ export function readRackDocument(file: string, text: string): RackDocument {
 }
 
 /**
- * The values of a text without their places. `undefined` when it is no YAML, or has what the two readers could take for different
- * things: a directive, an alias, a tag of its own.
+ * Parses values without source positions. Returns `undefined` for invalid YAML, and for features on which the two
+ * parsers could disagree: directives, aliases and custom tags.
  */
 function readPlainly(text: string): unknown {
   if (/^%/m.test(text)) return undefined;
@@ -84,11 +84,11 @@ function findPlaces(text: string) {
   return { document, at };
 }
 
-/** The lines after the first without the indentation that the first one has. */
+/** Removes the first line's indentation from the lines that follow it. */
 const outdent = (text: string, columns: number) =>
   text.replaceAll(new RegExp(`\\n {1,${Math.max(columns, 1)}}`, 'g'), '\n');
 
-/** The node at a path with its offset, or those of the nearest one above it. */
+/** Returns the node at a path and its offset, or those of its nearest ancestor. */
 function find(root: Node | null, path: readonly PropertyKey[]): { node: unknown; offset: number; isWhole: boolean } {
   let node: unknown = root;
   let offset = root?.range?.[0] ?? 0;

@@ -1,12 +1,13 @@
 import { defineFault } from '../../core/fault.ts';
+import { plural } from '../../core/values/plural.ts';
 
 export const rackFileMissing = defineFault<{ file: string }>('installer/rack-file-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ file }) => `There is no rack file ${file}`,
+  title: ({ file }) => `Rack file ${file} not found`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'Give the path of a rack file, or make one from the machines of a network: rackwright wizard --interface NAME',
+    'Pass the path of an existing rack file, or generate one from the machines on a network: rackwright wizard --interface NAME',
 });
 
 export const rackFileInvalid = defineFault<{ file: string; problems: readonly string[] }>(
@@ -15,8 +16,8 @@ export const rackFileInvalid = defineFault<{ file: string; problems: readonly st
     kind: 'operator',
     exitCode: 4,
     title: ({ file, problems }) =>
-      `${file} has ${problems.length === 1 ? 'a problem' : `${problems.length} problems`}:\n${problems.map((one) => `  ${one}`).join('\n')}`,
+      `${file} has ${plural(problems.length, 'problem')}:\n${problems.map((one) => `  ${one}`).join('\n')}`,
     state: () => 'Nothing was started.',
-    remedy: () => 'Mend the places named above and run the same command again.',
+    remedy: () => 'Fix the errors above and run the command again.',
   },
 );

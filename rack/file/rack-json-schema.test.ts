@@ -18,7 +18,7 @@ const examples = ['three-nodes', 'storage-rack'].map((name) => {
   return { name, values: parse(text) as Readonly<Record<string, unknown>> };
 });
 
-/** Every key of a rack file, as a path. */
+/** Lists the path of every rack file key. */
 function keysOf(node: Node, path: string, found: Map<string, Node>): Map<string, Node> {
   for (const [key, value] of Object.entries(node.properties ?? {})) {
     found.set(`${path}.${key}`, value);
@@ -35,13 +35,13 @@ describe('rackJsonSchema', () => {
     const keys = keysOf(rackJsonSchema(), '', new Map());
     expect(keys.get('.machines[].disk')?.description).toMatch(/everything on it is lost/);
     const silent = [...keys].filter(([, node]) => node.description === undefined).map(([path]) => path);
-    // What is clear from its name: versions of the file itself, ports, tuning that only the factory knows.
+    // Exempt keys: the file's own version fields, ports, and tuning that is passed to the Image Factory.
     expect(
       silent.filter((path) => !/^\.(apiVersion|kind|boot\.ports\.\w+|talos\.schematic)|\.kind$/.test(path)),
     ).toEqual([]);
   });
 
-  it('knows every key of the examples', () => {
+  it('covers every key used in the examples', () => {
     const known = keysOf(rackJsonSchema(), '', new Map());
     const open = ['patches', 'inline', 'mirrors', 'classes'];
     const check = (value: unknown, path: string): void => {

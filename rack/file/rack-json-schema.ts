@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { rackShape } from '../../core/rack-spec/rack-spec.ts';
 
 /**
- * The schema of the rack file as JSON Schema (draft 2020-12), for editors: keys, forms and descriptions. What several
- * keys say together is not in it; reading the file checks that too.
+ * Returns the rack file schema as JSON Schema (draft 2020-12), for editors: keys, types and descriptions. Rules that
+ * span several keys are not included; they are checked when the file is loaded.
  */
 export const rackJsonSchema = (): Readonly<Record<string, unknown>> => ({
   $id: 'https://rackwright.dev/schema/v1alpha1/rack.json',

@@ -8,7 +8,7 @@ import { withPlatformPatches } from './platform/platform-patches.ts';
 const agent = 'nodeAgent: registry.lab/agent:1\n';
 const disks = 'disks: { model: X }';
 
-/** The pools of cp-1 stand on line 21. */
+/** The pools of cp-1 are on line 21. */
 function parse(
   pools: string,
   more = '',
@@ -24,15 +24,15 @@ function parse(
   return withPlatformPatches(parseRackFile('rack.yaml', text + more).spec);
 }
 
-describe('pools in a rack file', () => {
+describe('storage pools in a rack file', () => {
   const both = `{ ${disks}, mirror: true }, { name: bulk, kind: zfs, disks: [{ serial: A }, { serial: B }] }`;
 
-  it('keep an install off all their disks', () => {
+  it('exclude all their disks from the install', () => {
     expect(parse(both, agent).machines[0]?.disk.except).toEqual([{ model: 'X' }, { serial: 'A' }, { serial: 'B' }]);
   });
 
   it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.5', 'v1.15.0'])(
-    'bring modules and a filter for LVM that Talos %s takes',
+    'add kernel modules and an LVM filter that Talos %s accepts',
     (version) => {
       const spec = parse(both, agent, { version });
       expect(checkPatches(spec, spec.machines[0]!)).toEqual([]);
@@ -50,11 +50,11 @@ describe('pools in a rack file', () => {
   it.each([
     ['siderolabs/i915', ['i915', 'drbd', 'zfs']],
     ['siderolabs/zfs, siderolabs/drbd', ['zfs', 'drbd']],
-  ])('bring the extensions that %s lack, behind these', (extensions, all) => {
+  ])('append the extensions that are missing from %s', (extensions, all) => {
     expect(installerExtensions(parse(both, agent, { extensions }))).toEqual(all);
   });
 
-  it('need no DRBD when they are local', () => {
+  it('do not need DRBD with the local driver', () => {
     const spec = parse(`{ ${disks} }`, `${agent}storage: { driver: local }`, { extensions: 'siderolabs/zfs' });
     expect(kernelModules(spec, spec.machines[0]!)).toEqual(['dm-thin-pool']);
   });
@@ -66,12 +66,12 @@ describe('pools in a rack file', () => {
     ],
     [`${agent}platform: { profile: minimal, without: [node-agent] }`, undefined],
     ['platform: { profile: minimal }', undefined],
-  ])('have Flux bring the node agent, or not, with %j', (more, objects) => {
+  ])('make Flux install the node agent only when needed: %j', (more, objects) => {
     const layer = platformLayers(parse(`{ ${disks} }`, more)).find(({ id }) => id === 'node-agent');
     expect({ objects: layer?.objects }).toMatchObject({ objects });
   });
 
-  it('have classes with as many copies as are wished', () => {
+  it('get StorageClasses with the requested number of replicas', () => {
     const objects = platformLayers(
       parse(both, `${agent}storage: { replicas: 1 }\nplatform: { profile: minimal }`),
     ).flatMap((layer) => layer.objects);
@@ -81,7 +81,7 @@ describe('pools in a rack file', () => {
   });
 
   it.each<[RegExp, ...Parameters<typeof parse>]>([
-    [/line 21.*storage\[0\]\.kind: not known; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
+    [/line 21.*storage\[0\]\.kind: unknown value; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
     [/storage\[0\]\.disks\.modell: unknown key/, '{ disks: { modell: X } }'],
     [/storage\[0\]\.disks: is missing/, '{ name: fast }'],
     [/storage\[0\]\.serial: must be a string/, '{ serial: 7 }'],
@@ -99,7 +99,7 @@ describe('pools in a rack file', () => {
     ],
     [/node-agent has no image/, '{ serial: A }', 'platform: { profile: minimal, with: [node-agent] }'],
     [/the pool data, which no machine has/, `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
-  ])('are refused with %s', (words, ...file) => {
+  ])('are rejected with %s', (words, ...file) => {
     expect(() => parse(...file)).toThrow(words);
   });
 });

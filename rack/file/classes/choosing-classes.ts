@@ -4,11 +4,11 @@ export interface ChoosingClass {
   readonly name: string;
   readonly of: ClassSpec;
   readonly selector: string;
-  /** How many machines it still wants. */
+  /** Number of machines still needed to reach `count`. */
   readonly open: number;
 }
 
-/** The classes that choose machines, in the order of the rack file. */
+/** Lists the classes that have a selector, in rack file order. */
 export const choosingClasses = ({ classes = {}, machines }: RackSpec): readonly ChoosingClass[] =>
   Object.entries(classes).flatMap(([name, of]) => {
     if (of.selector === undefined) return [];

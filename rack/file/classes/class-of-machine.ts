@@ -1,17 +1,18 @@
 import type { Machine } from '../../../core/machines/machine.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { choosingClasses } from './choosing-classes.ts';
 import { fitOf } from './class-selector.ts';
 
 export type ClassVerdict =
   | { readonly kind: 'none' }
   | { readonly kind: 'one'; readonly name: string }
-  /** It fits several, so that nobody can tell what it is to be. */
+  /** The machine matches several classes, so its class is ambiguous. */
   | { readonly kind: 'several'; readonly names: readonly string[] }
-  /** It may fit this one: a fact is missing. */
+  /** The machine may match this class, but a fact that the selector needs is missing. */
   | { readonly kind: 'unknown'; readonly name: string; readonly why: string };
 
-/** Which class means a machine that no entry of the rack file means; also those that have all of their machines. */
+/** Finds the class whose selector matches a machine that has no entry in the rack file. Full classes count too. */
 export function classOfMachine(machine: Machine, spec: RackSpec): ClassVerdict {
   const judged = choosingClasses(spec).map(({ name, selector }) => ({ name, fit: fitOf(selector, machine) }));
   const [first, ...more] = judged.filter(({ fit }) => fit.kind === 'fits').map(({ name }) => name);
@@ -20,7 +21,7 @@ export function classOfMachine(machine: Machine, spec: RackSpec): ClassVerdict {
   return first === undefined ? { kind: 'none' } : { kind: 'one', name: first };
 }
 
-/** Whether a machine that no entry means may come to be chosen by a class that still wants some. */
+/** Whether a machine without an entry could still be selected by a class that is not full. */
 export function mayBeChosen(machine: Machine, spec: RackSpec): boolean {
   const open = choosingClasses(spec).filter((one) => one.open > 0);
   if (open.length === 0) return false;
@@ -28,23 +29,23 @@ export function mayBeChosen(machine: Machine, spec: RackSpec): boolean {
   return verdict.kind === 'unknown' || (verdict.kind === 'one' && open.some(({ name }) => name === verdict.name));
 }
 
-/** Why a machine that no entry means is not touched. */
+/** Explains why a machine without an entry in the rack file is left alone. */
 export function reasonOfClasses(machine: Machine, spec: RackSpec): string {
   const classes = choosingClasses(spec);
   if (classes.length === 0) return 'it is not in the rack file';
   const verdict = classOfMachine(machine, spec);
   switch (verdict.kind) {
     case 'none':
-      return 'it is not in the rack file, and fits no class of it';
+      return 'it is not in the rack file and matches no class';
     case 'several':
-      return `it fits the classes ${verdict.names.join(' and ')}; allowed: one`;
+      return `it matches the classes ${verdict.names.join(' and ')}, but must match only one`;
     case 'unknown':
-      return `nobody can tell yet whether it is of the class ${verdict.name}: ${verdict.why}`;
+      return `it is not yet known whether it matches class ${verdict.name}: ${verdict.why}`;
     case 'one': {
       const { open = 0, of } = classes.find(({ name }) => name === verdict.name) ?? {};
       return open > 0
-        ? `it fits the class ${verdict.name}, which is filled once exactly ${open} machines fit it`
-        : `it fits the class ${verdict.name}, which has all of its ${String(of?.count)} machines`;
+        ? `it matches class ${verdict.name}, which is assigned once exactly ${plural(open, 'machine matches', 'machines match')}`
+        : `it matches class ${verdict.name}, which is full (count: ${String(of?.count)})`;
     }
   }
 }

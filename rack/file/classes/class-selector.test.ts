@@ -42,7 +42,7 @@ const machine: Machine = {
   },
 };
 
-describe('the selector of a class', () => {
+describe('class selector', () => {
   it.each([
     'machine.vendor.startsWith("Dell") && machine.product.contains("R650")',
     'machine.memoryGB > 256.0 && machine.memoryGB < 282.0',
@@ -52,29 +52,29 @@ describe('the selector of a class', () => {
     'machine.disks.size() == 1 && machine.disks[0].sizeGB == 4000.0 && machine.disks[0].model == "PM9A3"',
     'machine.links.size() == 1 && machine.links[0].speedMbps >= 25000',
     'machine.vendor == "Dell Inc." || machine.serial == "?"',
-  ])('takes a machine for which it is true: %s', (selector) => {
+  ])('matches a machine for which it is true: %s', (selector) => {
     expect(selectorProblem(selector)).toBeUndefined();
     expect(fitOf(selector, machine)).toEqual({ kind: 'fits' });
   });
 
-  it('leaves out a machine for which it is false', () => {
+  it('does not match a machine for which it is false', () => {
     expect(fitOf('machine.vendor == "HPE"', machine)).toEqual({ kind: 'differs' });
   });
 
   it.each(['machine.serial == "X"', 'machine.secureBoot', 'machine.disks.all(d, d.signatures.size() == 0)'])(
-    'cannot tell by what nobody could read: %s',
+    'returns unknown if a fact could not be read: %s',
     (selector) => {
       expect(selectorProblem(selector)).toBeUndefined();
       expect(fitOf(selector, machine)).toMatchObject({ kind: 'unknown' });
     },
   );
 
-  it('cannot tell before Talos was read', () => {
+  it('returns unknown before the machine has been read through the Talos API', () => {
     const { talos: _, ...unread } = machine;
     expect(fitOf('true', unread)).toMatchObject({ kind: 'unknown' });
   });
 
-  it('can ask for what the documentation says', () => {
+  it('supports every documented fact', () => {
     const text = readFileSync(join(import.meta.dirname, '../../../docs/rack-file.md'), 'utf8');
     const table = text.slice(text.indexOf('| fact '), text.indexOf('- `count`'));
     for (const fact of [factSchema, diskSchema, linkSchema].flatMap((schema) => Object.keys(schema)))

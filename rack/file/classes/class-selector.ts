@@ -2,14 +2,14 @@ import { Environment, EvaluationError } from '@marcbachmann/cel-js';
 import type { Machine } from '../../../core/machines/machine.ts';
 import { DiskFacts, diskSchema, factSchema, factsOf, LinkFacts, linkSchema } from './machine-facts.ts';
 
-/** `unknown`: the expression asks for a fact that nobody could read, so that nobody can tell. */
+/** Result of evaluating a selector. `unknown` means that it uses a fact that could not be read. */
 export type Fit =
   | { readonly kind: 'fits' }
   | { readonly kind: 'differs' }
   | { readonly kind: 'unknown'; readonly why: string };
 
 let made: Environment | undefined;
-/** Made for the first selector: most rack files have none. */
+/** Creates the CEL environment on first use, since most rack files have no selectors. */
 function environment(): Environment {
   made ??= new Environment({ limits: { maxAstNodes: 1000, maxDepth: 50 } })
     .registerType('Disk', { ctor: DiskFacts, fields: { ...diskSchema } })
@@ -18,20 +18,20 @@ function environment(): Environment {
   return made;
 }
 
-/** What is wrong with a selector, in a sentence; `undefined` when it is a condition over facts that there are. */
+/** Type-checks a selector. Returns the problem, or `undefined` if it is a boolean expression over known facts. */
 export function selectorProblem(selector: string): string | undefined {
   const { valid, type, error } = environment().check(selector);
   if (!valid || error !== undefined) {
     const at = error?.range === undefined ? '' : ` at character ${error.range.start + 1}`;
-    return `is no expression that can be judged: ${error?.summary ?? 'unknown error'}${at}; facts of a machine: ${Object.keys(factSchema).join(', ')}`;
+    return `is not a valid CEL expression: ${error?.summary ?? 'unknown error'}${at}; available machine facts: ${Object.keys(factSchema).join(', ')}`;
   }
-  return type === 'bool' ? undefined : `gives a ${String(type)}; allowed: a condition, which gives true or false`;
+  return type === 'bool' ? undefined : `evaluates to ${String(type)}; allowed: a boolean expression`;
 }
 
-/** Whether a machine is one that a selector means. For a selector without a problem. */
+/** Evaluates a selector against a machine. The selector must have passed `selectorProblem`. */
 export function fitOf(selector: string, machine: Machine): Fit {
   const { talos } = machine;
-  if (talos === undefined) return { kind: 'unknown', why: 'Talos has not been read on it yet' };
+  if (talos === undefined) return { kind: 'unknown', why: 'it has not been read through the Talos API yet' };
   try {
     const answer: unknown = environment().evaluate(selector, { machine: factsOf(machine, talos) });
     return answer === true ? { kind: 'fits' } : { kind: 'differs' };

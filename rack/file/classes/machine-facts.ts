@@ -1,6 +1,6 @@
 import type { Machine, TalosObservation } from '../../../core/machines/machine.ts';
 
-/** What the selector of a class can ask of a machine, as the Common Expression Language sees it: names and types. */
+/** Names and CEL types of the machine facts that a class selector can use. */
 export const factSchema = {
   uuid: 'string',
   macs: 'list<string>',
@@ -34,7 +34,7 @@ export const linkSchema = {
   speedMbps: 'int',
 } as const;
 
-/** The evaluator tells the type of an item of a list by its class. */
+/** The CEL evaluator identifies the type of a list item by its class. */
 export class DiskFacts {
   readonly [fact: string]: unknown;
 }
@@ -44,7 +44,10 @@ export class LinkFacts {
 
 type Facts<Schema> = Partial<Record<keyof Schema, unknown>>;
 
-/** The facts of a machine that Talos runs on. What is not known is left out, so that asking for it is no answer. */
+/**
+ * Collects the facts of a machine that runs Talos. Unknown facts are omitted, so a selector that uses one evaluates to
+ * unknown.
+ */
 export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts<typeof factSchema> {
   const { system, processors, memory, firmwareMode, secureBoot } = talos.hardware ?? {};
   const cores = processors?.map((processor) => processor.cores);
@@ -61,7 +64,7 @@ export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts
     firmware: firmwareMode,
     secureBoot,
     disks: talos.disks
-      // What has no transport is no physical disk.
+      // A device without a transport is not a physical disk.
       .filter(({ transport }) => transport !== undefined && transport !== '')
       .map(({ name, sizeBytes, model, serial, wwid, transport, rotational, signatures, isUnprobed }) =>
         Object.assign(
@@ -69,7 +72,7 @@ export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts
           known({
             name,
             sizeGB: Number(sizeBytes) / 1e9,
-            // What Talos does not show of a disk that it shows is empty, as in its own selectors: SATA has no serial.
+            // Attributes that Talos omits are empty strings, as in its own selectors. SATA disks report no serial.
             model: model ?? '',
             serial: serial ?? '',
             wwid: wwid ?? '',

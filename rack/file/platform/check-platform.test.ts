@@ -12,23 +12,31 @@ const served = (url: string) => ({
 });
 const here = served('oci://10.0.0.1:5000/platform');
 
-describe('the platform of a rack file', () => {
+describe('platform section of a rack file', () => {
   it.each([
-    ['too few addresses for pods', { ...full, cluster: { podSubnet: '10.244.0.0/21' } }, /\/20 or wider/],
-    ['addresses that Kube-OVN takes', { ...full, cluster: { serviceSubnet: '100.64.0.0/20' } }, /overlaps 100\.64/],
-    ['no machine for its pods', { cluster: { scheduleOnControlPlanes: false } }, /no machine for cert-manager/],
-    ['half a mirror', { platform: { profile: 'distro', source: { charts: 'oci://a.lab/b' } } }, /from the internet/],
-    ['a name to serve at', served('oci://laptop/platform'), /cannot be served/],
-    ['nothing to serve', { ...here, platform: { profile: 'none' } }, /nothing to serve/],
-    ['Cozystack in another domain', { ...cozy, cluster: {} }, /allowed: cozy\.local/],
-    ['Cozystack on flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, /brings a pod network/],
-    ['Cozystack and a source', { ...cozy, ...here }, /allowed: no source/],
+    ['a pod subnet that is too small', { ...full, cluster: { podSubnet: '10.244.0.0/21' } }, /\/20 or larger/],
+    ['a subnet that Kube-OVN reserves', { ...full, cluster: { serviceSubnet: '100.64.0.0/20' } }, /overlaps 100\.64/],
     [
-      'values that Cozystack would not get',
+      'no schedulable node',
+      { cluster: { scheduleOnControlPlanes: false } },
+      /no schedulable node for platform component cert-manager/,
+    ],
+    [
+      'a mirror for charts but not for manifests',
+      { platform: { profile: 'distro', source: { charts: 'oci://a.lab/b' } } },
+      /from the internet/,
+    ],
+    ['a served source with a hostname instead of an IP address', served('oci://laptop/platform'), /cannot be served/],
+    ['a served source without components', { ...here, platform: { profile: 'none' } }, /nothing to serve/],
+    ['Cozystack and a different DNS domain', { ...cozy, cluster: {} }, /allowed: cozy\.local/],
+    ['Cozystack and flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, /brings a pod network/],
+    ['Cozystack and a Flux source', { ...cozy, ...here }, /allowed: no source/],
+    [
+      'values that Cozystack would ignore',
       { ...cozy, platform: { ...cozy.platform, values: { cilium: {} } } },
       /one set of values/,
     ],
-  ])('is refused with %s', async (_, keys, says) => {
+  ])('is rejected with %s', async (_, keys, says) => {
     await expect(load(keys)).rejects.toThrow(says);
   });
 
@@ -36,7 +44,7 @@ describe('the platform of a rack file', () => {
     [{}, expect.arrayContaining(['drbd'])],
     [{ installer: 'registry.lab/talos' }, undefined],
     [{ schematic: 'a'.repeat(64) }, undefined],
-  ])('brings its extensions, but not into an image that is named: %j', async (talos, extensions) => {
+  ])('adds its extensions, unless the image is given explicitly: %j', async (talos, extensions) => {
     const { spec } = await load({ ...cozy, talos: { version: 'v1.13.9', ...talos } });
     expect(installerExtensions(spec)).toEqual(extensions);
   });
@@ -44,7 +52,7 @@ describe('the platform of a rack file', () => {
   it.each([
     ['cozystack', cozy],
     ['full', { ...full, ...here, cluster: { podSubnet: '10.244.0.0/20' } }],
-  ])('gives machines the modules, sysctls and files that %s needs', async (_, keys) => {
+  ])('adds the kernel modules, sysctls and files that %s needs', async (_, keys) => {
     const { spec } = await load(keys);
     expect(checkPatches(spec, spec.machines[0]!)).toEqual([]);
     expect(kernelModules(spec, spec.machines[0]!)).toContain('drbd');

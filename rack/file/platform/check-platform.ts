@@ -11,7 +11,7 @@ import {
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseIpv4Subnet, subnetsOverlap } from '../../../core/values/ipv4.ts';
 
-/** What `platform` says that cannot be: of itself, and together with the machines that are to carry it. */
+/** Validates the `platform` section, on its own and against the machines that will run it. */
 export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
   const { components, problems } = selectComponents(spec.platform, spec.cluster.cni);
   return [
@@ -24,7 +24,7 @@ export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
   ];
 }
 
-/** Its pods would wait for a node for ever, and `up` with them. */
+/** Requires a schedulable node. Without one the platform's pods stay Pending, and `up` waits forever. */
 function roomProblems(
   { cluster, machines, classes = {} }: RackSpec,
   components: readonly Component[],
@@ -32,11 +32,11 @@ function roomProblems(
   const waiting = components.find(({ needs = [] }) => needs.includes('network'));
   const hasWorker = [...machines, ...Object.values(classes)].some(({ role }) => role === 'worker');
   if (waiting === undefined || cluster.scheduleOnControlPlanes || hasWorker) return [];
-  const message = `leaves no machine for ${waiting.id} of the platform; allowed: true, or a worker`;
+  const message = `leaves no schedulable node for platform component ${waiting.id}; allowed: true, or add a worker`;
   return [{ path: ['cluster', 'scheduleOnControlPlanes'], message }];
 }
 
-/** A cluster has its subnets for life. */
+/** Checks the subnets against the platform's needs up front, because they are immutable after the install. */
 function subnetProblems(spec: RackSpec): PlatformProblem[] {
   const pods = { path: ['cluster', 'podSubnet'], subnet: parseIpv4Subnet(spec.cluster.podSubnet) };
   const services = { path: ['cluster', 'serviceSubnet'], subnet: parseIpv4Subnet(spec.cluster.serviceSubnet) };
@@ -47,9 +47,9 @@ function subnetProblems(spec: RackSpec): PlatformProblem[] {
       .filter(({ subnet }) => own !== undefined && subnet !== undefined && subnetsOverlap(own, subnet))
       .map(({ path }) => ({
         path,
-        message: `overlaps ${ownSubnet}, which ${id} of the platform takes; allowed: a subnet apart from it`,
+        message: `overlaps ${ownSubnet}, which platform component ${id} reserves; allowed: a subnet that does not overlap it`,
       }));
-    const narrow = `is too narrow for ${id} of the platform; allowed: /${longestPodPrefix} or wider`;
+    const narrow = `is too small for platform component ${id}; allowed: /${longestPodPrefix} or larger`;
     return (pods.subnet?.prefixLength ?? 0) > longestPodPrefix
       ? [...problems, { path: pods.path, message: narrow }]
       : problems;
@@ -59,7 +59,7 @@ function subnetProblems(spec: RackSpec): PlatformProblem[] {
 function mirrorProblems({ platform }: RackSpec, components: readonly Component[]): PlatformProblem[] {
   const online = components.find(({ manifest }) => manifest !== undefined);
   if (platform?.source === undefined || platform.source.manifests !== undefined || online === undefined) return [];
-  const message = `has no manifests, so ${online.id} would come from the internet; allowed: an address under manifests`;
+  const message = `does not set manifests, so ${online.id} would be downloaded from the internet; allowed: a URL under manifests`;
   return [{ path: ['platform', 'source'], message }];
 }
 
@@ -71,16 +71,19 @@ function sourceProblems(spec: RackSpec, components: readonly Component[]): Platf
     return [
       {
         path: ['flux', 'source', 'served'],
-        message: 'has nothing to serve; allowed: a platform, or a source that others serve',
+        message: 'has nothing to serve; allowed: a platform, or an externally hosted source',
       },
     ];
   }
   const message =
-    'cannot be served; allowed: an address and a port of this computer, such as oci://10.0.0.1:5000/platform';
+    'cannot be served; allowed: an IP address and port of this computer, such as oci://10.0.0.1:5000/platform';
   return servedAt(source) === undefined ? [{ path: ['flux', 'source', 'url'], message }] : [];
 }
 
-/** What `up` cannot install by itself: nothing at all, what is no chart, and what begins only once there are volumes. */
+/**
+ * Reports what `up` cannot install without a Flux source: an empty platform, a cluster without a CNI, a component that
+ * is not a Helm chart, and one that needs volumes to start.
+ */
 function withoutSource({ cluster }: RackSpec, components: readonly Component[]): PlatformProblem[] {
   const path = ['flux', 'source'];
   if (components.length === 0) {
@@ -89,12 +92,10 @@ function withoutSource({ cluster }: RackSpec, components: readonly Component[]):
     ];
   }
   if (cluster.cni === 'none' && components.every(({ provides }) => provides !== 'network')) {
-    return [
-      { path, message: 'is missing, and nothing brings a pod network; allowed: a source, or cluster.cni: flannel' },
-    ];
+    return [{ path, message: 'is missing, and nothing installs a CNI; allowed: a source, or cluster.cni: flannel' }];
   }
   const own = components.find(({ manifest, needs = [] }) => manifest !== undefined || needs.includes('storage'));
-  const what = `is missing, and only from a source can Flux install ${own?.id ?? ''}`;
+  const what = `is missing, but Flux needs a source to install ${own?.id ?? ''}`;
   return own === undefined
     ? []
     : [{ path, message: `${what}; allowed: a source, or ${own.id} under platform.without` }];

@@ -4,7 +4,7 @@ import type { Files } from '../../../core/ports.ts';
 import { pinnedDigests } from '../../../core/rack-spec/keys/platform.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
-/** The rack file with what the files of `platform.values` and `platform.pins` hold, and what is wrong with those. */
+/** Loads the files named in `platform.values` and `platform.pins` into the spec, and returns any problems with them. */
 export async function loadPlatformValues(
   spec: RackSpec,
   directory: string,
@@ -23,26 +23,26 @@ export async function loadPlatformValues(
   if (platform.pins !== undefined) {
     const { file, digests } = platform.pins;
     const { data } = pinnedDigests.safeParse(await readValues(resolve(directory, file), file, files));
-    const message = `${file} is not there, or has more than digests; allowed: an empty file, or what \`rackwright platform pin\` wrote`;
+    const message = `${file} is missing or contains something other than digests; allowed: an empty file, or the output of \`rackwright platform pin\``;
     if (data === undefined) problems.push({ path: ['platform', 'pins', 'file'], message });
     loaded.pins = { file, digests: { ...data, ...digests } };
   }
   return { spec: { ...spec, platform: loaded }, problems };
 }
 
-/** The values of a file, or what is wrong with it. */
+/** Reads a values file. Returns its values, or a message if it is missing or invalid. */
 async function readValues(
   path: string,
   name: string,
   files: Pick<Files, 'readText'>,
 ): Promise<Record<string, unknown> | string> {
   const text = await files.readText(path);
-  if (text === undefined) return `there is no file ${name}; allowed: a file beside the rack file`;
+  if (text === undefined) return `file ${name} not found (paths are relative to the rack file)`;
   try {
     const values: unknown = parse(text) ?? {};
     if (typeof values === 'object' && !Array.isArray(values)) return values as Record<string, unknown>;
-    return `${name} holds no map; allowed: Helm values as in the values.yaml of the chart`;
+    return `${name} is not a YAML mapping; allowed: Helm values, as in the chart's values.yaml`;
   } catch (thrown) {
-    return `${name} is no YAML: ${(thrown as Error).message.split('\n')[0]}`;
+    return `${name} is not valid YAML: ${(thrown as Error).message.split('\n')[0]}`;
   }
 }

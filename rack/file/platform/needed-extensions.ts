@@ -2,12 +2,12 @@ import { nodeNeeds } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
 /**
- * The rack file with the extensions that its platform and its pools need. They come behind the operator's own, by their names: the order
- * is a part of the schematic's id, and another id is an upgrade of every machine.
+ * Adds the system extensions that the platform and the storage pools need. They follow the operator's own, sorted by
+ * name. The order must stay stable: it is part of the schematic ID, and a new ID upgrades every machine.
  */
 export function withNeededExtensions(spec: RackSpec): RackSpec {
   const { schematic = {}, installer } = spec.talos;
-  // An id or an installer of one's own may have anything built in.
+  // The contents of a schematic ID or a custom installer are unknown, so neither is changed.
   if (typeof schematic === 'string' || installer !== undefined) return spec;
   const own = schematic.customization?.systemExtensions?.officialExtensions ?? [];
   const needed = new Set(nodeNeeds(spec).flatMap(({ extensions = [] }) => extensions));

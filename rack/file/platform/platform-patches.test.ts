@@ -23,7 +23,7 @@ ${more}`;
 
 describe('withPlatformPatches', () => {
   it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.5', 'v1.15.0'])(
-    'gives Talos %s what storage and virtual machines need, and it takes that',
+    'renders a valid Talos %s config with what storage and virtual machines need',
     async (version) => {
       const spec = await load(version);
       const machine = spec.machines[0]!;
@@ -32,7 +32,7 @@ describe('withPlatformPatches', () => {
     },
   );
 
-  it("comes before the operator's own patches", async () => {
+  it("is applied before the operator's patches", async () => {
     const own = 'patches: { all: [{ inline: { machine: { sysctls: { a: "1" } } } }] }\n';
     const { patches } = await load('v1.13.9', own);
     expect(patches?.all?.at(0)?.inline).toHaveProperty('machine');

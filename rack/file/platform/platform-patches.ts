@@ -2,8 +2,8 @@ import { dig, digList, digText, nodeNeeds } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
 /**
- * The rack file with what its platform and its pools need of each machine among its patches, such as kernel modules: in front of the
- * operator's own, which win. A file that he creates on all machines takes the place of ours.
+ * Adds the patches that the platform and the storage pools need, such as kernel modules. They come first, so the
+ * operator's patches override them. A file that the operator creates under `patches.all` replaces the generated one.
  */
 export function withPlatformPatches(spec: RackSpec): RackSpec {
   const own = spec.patches?.all ?? [];
@@ -15,7 +15,7 @@ export function withPlatformPatches(spec: RackSpec): RackSpec {
   return { ...spec, patches: { ...spec.patches, all: [...needed, ...own] } };
 }
 
-/** The files that a patch makes, where there was none. */
+/** Lists the files that a patch creates with `op: create`. */
 export const createdFiles = (config: unknown) =>
   digList(config, 'machine', 'files')
     .filter((one) => dig(one, 'op') === 'create')
