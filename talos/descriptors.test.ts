@@ -13,7 +13,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 
 const here = dirname(fileURLToPath(import.meta.url));
 
-/** What a Talos release lacks of what we define: everything whose line begins so. */
+/** Line prefixes of the definitions that each Talos version lacks. */
 const absent: Readonly<Record<string, readonly string[]>> = {
   '1.11': ['value machine.RebootRequest.Mode.FORCE ', 'Image', 'Lifecycle', 'Array', 'Containers'],
   '1.12': ['Image', 'Lifecycle', 'Array', 'Containers'],
@@ -22,7 +22,7 @@ const absent: Readonly<Record<string, readonly string[]>> = {
   '1.15': [],
 };
 
-/** Services that came with a later Talos, with the messages that only they use, and what it added elsewhere. */
+/** Services added in later Talos versions, with the messages that only they use and their other additions. */
 const later: Readonly<Record<string, readonly string[]>> = {
   Image: ['machine.ImageService', 'common.ContainerdInstance'],
   Lifecycle: ['machine.LifecycleService', 'machine.Install'],
@@ -36,7 +36,7 @@ const isAbsent = (version: string) => {
     prefixes.some((prefix) => line.startsWith(prefix) || line.slice(line.indexOf(' ') + 1).startsWith(prefix));
 };
 
-/** Every file of talos/gen, one line for each call, message, field and enum value: the form of talos/testdata. */
+/** Describes talos/gen in the format of talos/testdata: one line per method, message, field and enum value. */
 async function describeGenerated(): Promise<string[]> {
   const lines: string[] = [];
   const names = readdirSync(join(here, 'gen'), { recursive: true, encoding: 'utf8' });
@@ -80,14 +80,14 @@ function renderType(field: DescField): string {
   return `${field.oneof === undefined ? 'singular' : 'oneof'} ${type}`;
 }
 
-describe('our protos', () => {
+describe('protobuf definitions', () => {
   let ours: string[];
   beforeAll(async () => {
     ours = await describeGenerated();
     expect(ours.length).toBeGreaterThan(600);
   });
 
-  it.each(Object.keys(absent))('have the names, numbers, types and labels of Talos %s', (version) => {
+  it.each(Object.keys(absent))('match the names, numbers, types and labels of Talos %s', (version) => {
     const theirs = readFileSync(join(here, 'testdata', `api-v${version}.txt`), 'utf8')
       .trimEnd()
       .split('\n');

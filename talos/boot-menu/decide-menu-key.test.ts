@@ -7,7 +7,7 @@ const { pickedByHand, oneVersionTwice } = JSON.parse(
   readFileSync(new URL('../testdata/consoles/boot-menus.json', import.meta.url), 'utf8'),
 ) as Record<'pickedByHand' | 'oneVersionTwice', string>;
 
-/** Each key that is due while a text arrives, character by character. */
+/** Collects the keys to press while the text arrives one character at a time. */
 const keysFor = (text: string, version: string, entry?: string) => [
   ...new Set(
     Array.from({ length: text.length + 1 }, (_, end) => parseBootMenu(text.slice(0, end))).flatMap(
@@ -16,17 +16,17 @@ const keysFor = (text: string, version: string, entry?: string) => [
   ),
 ];
 
-describe('the boot menu of a real Talos machine', () => {
-  it('is walked to the old system, which is booted when it shows as selected', () => {
+describe('boot menu recorded from a real Talos machine', () => {
+  it('moves to the previous version and boots it once it is selected', () => {
     expect(keysFor(pickedByHand, 'v1.13.8')).toEqual([menuKeys.down, menuKeys.boot]);
   });
 
-  it('tells two systems of one version apart by their files, or not at all', () => {
+  it('distinguishes two entries of one version by file name, or presses nothing', () => {
     expect(keysFor(oneVersionTwice, 'v1.13.9', 'Talos-v1.13.6.efi')).toEqual([menuKeys.down]);
     expect(keysFor(oneVersionTwice, 'v1.13.9')).toEqual([]);
   });
 
-  it('gets no key for an entry that only begins like the wanted one', () => {
+  it('presses nothing for an entry whose title only starts like the target', () => {
     expect(keysFor(pickedByHand.replaceAll('(v1.13.8)', '(v1.13.8) (Reset system disk)'), 'v1.13.8')).toEqual([]);
   });
 });

@@ -1,18 +1,19 @@
 import type { BootMenu } from './parse-boot-menu.ts';
 
-/** A system on the disk of a machine. */
+/** The installed Talos version to boot. */
 export interface WantedSystem {
   readonly version: string;
-  /** Its boot entry, `Talos-v1.13.9.efi`: the menu names it where two systems have one version. */
+  /** Its boot entry, such as `Talos-v1.13.9.efi`. The menu shows it when two entries have the same version. */
   readonly entry: string | undefined;
 }
 
-/** Of systemd-boot(7). Letters, since an arrow is three bytes of which a serial line may lose one. */
+/** Keys from systemd-boot(7). Letters are used because an arrow key is three bytes, and a serial line may drop one. */
 export const menuKeys = { up: 'k', down: 'j', boot: '\r' } as const;
 
 /**
- * The next key on the way to a system; `undefined` unless exactly one entry is that system. A title that says anything else is never taken,
- * and Enter comes only once the menu shows the entry selected: its neighbour may be one that resets the machine.
+ * Returns the next key to press to boot the target, or `undefined` unless exactly one entry matches. A title with any
+ * extra text never matches, and Enter is pressed only once the menu shows the entry as selected: the neighboring entry
+ * may reset the machine.
  */
 export function decideMenuKey({ rows, selected }: BootMenu, { version, entry = '' }: WantedSystem): string | undefined {
   const known = [version, entry, 'main'].map((word) => `(${word.toLowerCase()})`);

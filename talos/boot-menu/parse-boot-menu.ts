@@ -1,6 +1,6 @@
-/** The menu of systemd-boot, as a serial console shows it at one moment. */
+/** A snapshot of the systemd-boot menu on a serial console. */
 export interface BootMenu {
-  /** What stands in each row of the screen. */
+  /** The text of each screen row. */
   readonly rows: ReadonlyMap<number, string>;
   /** The row that Enter would boot. */
   readonly selected: number;
@@ -9,8 +9,9 @@ export interface BootMenu {
 const csi = '\u001b[';
 
 /**
- * Reads what was drawn since the screen was cleared last; `undefined` until a menu counts down. systemd-boot draws each entry in one piece
- * with blanks around it, the selected one on light grey (ECMA-48 CUP, ED and SGR, as EDK2's terminal driver writes them).
+ * Parses the output since the last screen clear. Returns `undefined` until a menu shows its countdown. systemd-boot
+ * draws each entry in one piece, padded with spaces, and the selected one on light gray (ECMA-48 CUP, ED and SGR, as
+ * EDK2's terminal driver writes them).
  */
 export function parseBootMenu(text: string): BootMenu | undefined {
   const drawn = text.slice(Math.max(0, text.lastIndexOf(`${csi}2J`)));
@@ -24,7 +25,7 @@ export function parseBootMenu(text: string): BootMenu | undefined {
     if (command === 'H') row = codes[0] ?? 0;
     const background = codes.findLast((code) => code === 0 || (code >= 40 && code <= 49));
     if (command === 'm' && background !== undefined) isLight = background === 47;
-    // Without its blanks it is the beginning of a longer title.
+    // Text without padding is an incomplete title.
     if (!/^ {2,}\S.* {2}$/.test(words)) continue;
     rows.set(row, words.trim());
     if (isLight) selected = row;

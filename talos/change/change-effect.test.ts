@@ -18,7 +18,7 @@ describe('effectOf', () => {
     [main('cluster.network.podSubnets[0]'), 'install'],
     [{ document: 'HostnameConfig', path: 'hostname', before: 'a', after: 'b' }, 'install'],
     [{ document: 'Layer2VIPConfig 10.0.0.9', path: 'name', before: '10.0.0.9' }, 'install'],
-  ] as const)('%o takes %s', (change, takes) => {
+  ] as const)('%o requires %s', (change, takes) => {
     expect(effectOf(change).takes).toBe(takes);
   });
 });

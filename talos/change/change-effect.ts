@@ -1,55 +1,59 @@
 import { concerns, decisionOf, type Fields } from '../config/patches/decided-fields.ts';
 import type { ConfigChange } from '../diff/diff-configs.ts';
 
-/** What it takes until a changed value counts on a machine that runs. */
+/** What is required for a config change to take effect on a running machine. */
 export interface ChangeEffect {
   readonly takes: 'apply' | 'reboot' | 'install';
-  /** In words; absent where an apply is enough. */
+  /** The reason, for display. Absent if applying the config is enough. */
   readonly because?: string;
 }
 
-/** What a cluster has for life: its pods, services and members are known by it. */
+/** Settings that are immutable after the install, because pods, Services and members depend on them. */
 const lasting: readonly (Fields & { readonly what: string })[] = [
   {
     document: 'main',
     paths: ['cluster.network.podSubnets', 'cluster.network.serviceSubnets', 'cluster.network.dnsDomain'],
-    what: 'the networks of Kubernetes, which section cluster says',
+    what: 'the Kubernetes network settings (set in the cluster section)',
   },
-  { document: 'KubeNetworkConfig', paths: [''], what: 'the networks of Kubernetes, which section cluster says' },
-  { document: 'main', paths: ['cluster.network.cni', 'cluster.proxy.disabled'], what: 'who brings the pod network' },
-  { document: 'KubeFlannelCNIConfig', paths: ['kind'], what: 'who brings the pod network' },
-  { document: 'KubeProxyConfig', paths: ['enabled'], what: 'who brings the pod network' },
+  { document: 'KubeNetworkConfig', paths: [''], what: 'the Kubernetes network settings (set in the cluster section)' },
+  { document: 'main', paths: ['cluster.network.cni', 'cluster.proxy.disabled'], what: 'the CNI and kube-proxy mode' },
+  { document: 'KubeFlannelCNIConfig', paths: ['kind'], what: 'the CNI and kube-proxy mode' },
+  { document: 'KubeProxyConfig', paths: ['enabled'], what: 'the CNI and kube-proxy mode' },
 ];
 
 /**
- * What Talos takes on at once and a service reads only when it starts (Talos' documentation of editing the machine
- * configuration). Talos up to 1.13 refuses some more, and says so itself.
+ * Settings that Talos accepts immediately but that a service reads only at startup (see "Editing Machine Configuration"
+ * in the Talos documentation). Talos up to 1.13 needs a reboot for more settings, and reports that itself.
  */
 const readAtBoot: readonly (Fields & { readonly what: string; readonly unlessNew?: true })[] = [
-  { document: 'main', paths: ['cluster.etcd'], what: 'etcd reads it when it starts' },
-  { document: 'EtcdMemberConfig', paths: [''], what: 'etcd reads it when it starts' },
+  { document: 'main', paths: ['cluster.etcd'], what: 'etcd reads this setting only at startup' },
+  { document: 'EtcdMemberConfig', paths: [''], what: 'etcd reads this setting only at startup' },
   {
     document: 'main',
     paths: ['machine.kernel'],
-    what: 'a kernel module that is loaded stays as it is',
+    what: 'a loaded kernel module is not reloaded',
     unlessNew: true,
   },
   {
     document: 'KernelModuleConfig',
     paths: [''],
-    what: 'a kernel module that is loaded stays as it is',
+    what: 'a loaded kernel module is not reloaded',
     unlessNew: true,
   },
-  { document: 'main', paths: ['machine.env'], what: 'a service that runs keeps its environment' },
-  { document: 'EnvironmentConfig', paths: [''], what: 'a service that runs keeps its environment' },
-  { document: 'SecurityProfileConfig', paths: [''], what: 'how workloads are isolated is decided at boot' },
-  { document: 'main', paths: ['machine.systemDiskEncryption'], what: 'a volume is encrypted when it is mounted' },
-  { document: 'VolumeConfig', paths: ['encryption'], what: 'a volume is encrypted when it is mounted' },
+  { document: 'main', paths: ['machine.env'], what: 'running services keep their environment' },
+  { document: 'EnvironmentConfig', paths: [''], what: 'running services keep their environment' },
+  { document: 'SecurityProfileConfig', paths: [''], what: 'workload isolation is set at boot' },
+  {
+    document: 'main',
+    paths: ['machine.systemDiskEncryption'],
+    what: 'encryption settings apply when the volume is mounted',
+  },
+  { document: 'VolumeConfig', paths: ['encryption'], what: 'encryption settings apply when the volume is mounted' },
 ];
 
 export function effectOf(change: ConfigChange): ChangeEffect {
   const forLife = decisionOf(change) ?? lasting.find((fields) => concerns(change, fields))?.what;
-  if (forLife !== undefined) return { takes: 'install', because: `a machine has ${forLife}, for life` };
+  if (forLife !== undefined) return { takes: 'install', because: `${forLife} cannot be changed after install` };
   const late = readAtBoot.find(
     (fields) => concerns(change, fields) && !(fields.unlessNew === true && change.before === undefined),
   );

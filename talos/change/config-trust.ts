@@ -6,17 +6,20 @@ import { encodePem } from '../keys/certificates/pem-base64.ts';
 import { renderDocuments } from '../patch/patch-documents.ts';
 import { setAt } from './part-images.ts';
 
-/** The certificate authorities that Talos can exchange while it runs, by their names in `TalosSecrets`. */
+/** The CAs that Talos can rotate while running, by their names in `TalosSecrets`. */
 export type RotatedAuthority = 'osCa' | 'kubernetesCa';
 
-/** Whom a machine trusts; all PEM. */
+/** The issuing and accepted CAs of a machine, as PEM. */
 export interface Trust {
-  /** Signs for it. Workers have no key: it is empty. */
+  /** The issuing CA. Its key is empty on workers. */
   readonly issuing: CertificateAndKey;
   readonly accepted: readonly string[];
 }
 
-/** Since 1.14 that of Kubernetes may have a document of its own, without base64; `section` is absent then. */
+/**
+ * Locates a CA in the config. Since Talos 1.14 the Kubernetes CA may have its own document, without base64; `section`
+ * is then absent.
+ */
 function placeOf(
   documents: readonly ConfigDocument[],
   authority: RotatedAuthority,
@@ -24,7 +27,7 @@ function placeOf(
   const own = authority === 'kubernetesCa' ? documents.find(({ kind }) => kind === 'KubeAPIServerCAConfig') : undefined;
   if (own !== undefined) return { root: own.root };
   const main = documents.find(({ kind }) => kind === '');
-  if (main === undefined) throw new RangeError('a config without a main document has no authorities');
+  if (main === undefined) throw new RangeError('cannot read CAs from a config without a main document');
   return { root: main.root, section: authority === 'osCa' ? 'machine' : 'cluster' };
 }
 
@@ -32,7 +35,7 @@ const itemsOf = (node: unknown): readonly unknown[] => (isSeq(node) ? node.items
 const decoded = (pair: unknown, key: string) =>
   Buffer.from(isMap(pair) ? textOf(nodeAt(pair, key)) : '', 'base64').toString();
 
-/** What a machine config says of one authority. */
+/** Reads the issuing and accepted certificates of one CA from a machine config. */
 export function trustIn(config: string, authority: RotatedAuthority): Trust {
   const { root, section } = placeOf(parseDocuments(config).documents, authority);
   if (section !== undefined) {
@@ -42,14 +45,14 @@ export function trustIn(config: string, authority: RotatedAuthority): Trust {
       accepted: itemsOf(nodeAt(root, section, 'acceptedCAs')).map((one) => decoded(one, 'crt')),
     };
   }
-  // That of a worker only accepts: its first one counts as issuing.
+  // A worker's document has only accepted CAs; the first is treated as the issuing one.
   const [crt = '', ...accepted] = [nodeAt(root, 'issuingCA', 'cert'), ...itemsOf(nodeAt(root, 'acceptedCAs'))]
     .map(textOf)
     .filter((pem) => pem !== '');
   return { issuing: { crt, key: textOf(nodeAt(root, 'issuingCA', 'key')) }, accepted };
 }
 
-/** The same config with this trust; everything else in it stays, whoever wrote it. */
+/** Sets the issuing and accepted certificates of one CA, and preserves the rest of the config. */
 export function withTrust(
   config: string,
   authority: RotatedAuthority,
@@ -63,7 +66,7 @@ export function withTrust(
     set(['issuingCA'], key === '' ? {} : { cert: crt, key });
     set(['acceptedCAs'], key === '' ? [crt, ...accepted] : accepted);
   } else {
-    // Without quotes the empty key of a worker would be null.
+    // Quoted, because a worker's empty key would otherwise be null.
     set([section, 'ca'], {
       crt: encodePem(crt),
       key: Object.assign(new Scalar(encodePem(key)), { type: Scalar.QUOTE_DOUBLE }),

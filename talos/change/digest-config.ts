@@ -4,8 +4,8 @@ import { type ConfigChange, readValues } from '../diff/diff-configs.ts';
 import type { TalosContract } from '../document/talos-contract.ts';
 
 /**
- * A digest of every value of a config, by its place. With a secret of the cluster as the key nobody can guess a value from it, and
- * equal values have equal digests for as long as the cluster lives. Fault `talos/config-unreadable`.
+ * Computes an HMAC of every config value, keyed by its location. With a cluster secret as `key`, values cannot be
+ * guessed from their digests, and digests are stable for the life of the cluster. Throws `talos/config-unreadable`.
  */
 export function digestConfig(
   config: string,
@@ -19,5 +19,5 @@ export function digestConfig(
   );
 }
 
-/** Where a value stands in a config, as `digestConfig` writes it. */
+/** Returns the key under which `digestConfig` stores a value. */
 export const placeOf = ({ document, path }: Pick<ConfigChange, 'document' | 'path'>): string => `${document} ${path}`;

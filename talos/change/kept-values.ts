@@ -1,22 +1,25 @@
 import { type ConfigDocument, identityOf, nodeAt } from '../document/config-document.ts';
 import { partImages, setAt } from './part-images.ts';
 
-/** A value of a config that is brought to a machine by something else than a change of its settings. */
+/** A config value that an install or upgrade changes, and a config apply must not. */
 interface KeptValue {
-  /** Of the document; empty for the main one. */
+  /** Document kind; empty for the main document. */
   readonly kind: string;
   /** Empty for the whole document. */
   readonly path: readonly string[];
 }
 
-/** What stays as it runs. An installed machine never reads again where it was installed; images of Kubernetes need an order. */
+/**
+ * Values that keep their live state. An installed machine never reads its install settings again, and Kubernetes images
+ * must be upgraded in order.
+ */
 const kept: readonly KeptValue[] = [
   ...['disk', 'diskSelector', 'image', 'wipe'].map((key) => ({ kind: '', path: ['machine', 'install', key] })),
   { kind: 'UnattendedInstallConfig', path: [] },
   ...partImages,
 ];
 
-/** The wanted documents with what stays as it runs. */
+/** Returns the desired documents with the preserved values copied from the live config. */
 export const keepValues = (
   running: readonly ConfigDocument[],
   wanted: readonly ConfigDocument[],

@@ -3,18 +3,21 @@ import { renderMachineConfig } from '../config/render-machine-config.ts';
 import { exampleRequest, exampleSpec } from '../testing/example-request.ts';
 import { imagesIn, versionOfImage, withImages } from './part-images.ts';
 
-describe('the images of Kubernetes in a config', () => {
-  it.each(['v1.11.6', 'v1.13.9', 'v1.14.1', 'v1.15.0'])('are set one by one, and nothing else changes: %s', (talos) => {
-    const config = renderMachineConfig(exampleRequest('controlplane', exampleSpec({ talos })));
-    const before = imagesIn(config);
-    expect(versionOfImage(before['kube-apiserver'] ?? '')).toBe('v1.34.1');
-    const image = 'registry.lab/kube-apiserver:v1.35.0';
-    const after = withImages(config, { 'kube-apiserver': image });
-    expect(imagesIn(after)).toEqual({ ...before, 'kube-apiserver': image });
-    expect(withImages(after, before)).toBe(withImages(config, {}));
-  });
+describe('Kubernetes component images in a config', () => {
+  it.each(['v1.11.6', 'v1.13.9', 'v1.14.1', 'v1.15.0'])(
+    'are set individually without changing anything else: %s',
+    (talos) => {
+      const config = renderMachineConfig(exampleRequest('controlplane', exampleSpec({ talos })));
+      const before = imagesIn(config);
+      expect(versionOfImage(before['kube-apiserver'] ?? '')).toBe('v1.34.1');
+      const image = 'registry.lab/kube-apiserver:v1.35.0';
+      const after = withImages(config, { 'kube-apiserver': image });
+      expect(imagesIn(after)).toEqual({ ...before, 'kube-apiserver': image });
+      expect(withImages(after, before)).toBe(withImages(config, {}));
+    },
+  );
 
-  it('have a version before their digest, and none without a tag', () => {
+  it('have their version in the tag before a digest, and none without a tag', () => {
     expect(versionOfImage('lab:5000/kubelet:v1.34.1-slim@sha256:0123')).toBe('v1.34.1-slim');
     expect(versionOfImage('lab:5000/kubelet')).toBeUndefined();
   });

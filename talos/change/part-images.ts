@@ -4,12 +4,12 @@ import { parseDocuments } from '../document/parse-documents.ts';
 import { renderDocuments } from '../patch/patch-documents.ts';
 import { plain } from '../patch/put-value.ts';
 
-/** Images of the parts of Kubernetes, such as `kubelet`, by their names. */
+/** Images of Kubernetes components, keyed by component name, such as `kubelet`. */
 export type PartImages = Readonly<Record<string, string>>;
 
-/** Where a config has the image of each part of Kubernetes: in the main document, or since 1.14 in one of its own. */
+/** Where each component's image is configured: in the main document or, since Talos 1.14, in its own document. */
 export const partImages: readonly {
-  /** Of the document; empty for the main one. */
+  /** Document kind; empty for the main document. */
   readonly kind: string;
   readonly path: readonly string[];
   readonly part: string;
@@ -26,7 +26,7 @@ export const partImages: readonly {
   { kind: 'KubeProxyConfig', path: ['image'], part: 'kube-proxy' },
 ];
 
-/** The images that a config names; a part that it leaves to Talos is not among them. */
+/** Returns the images that a config sets explicitly. Components left to the Talos default are omitted. */
 export const imagesIn = (config: string): PartImages => imagesOf(parseDocuments(config).documents);
 
 export function imagesOf(documents: readonly ConfigDocument[]): PartImages {
@@ -37,7 +37,7 @@ export function imagesOf(documents: readonly ConfigDocument[]): PartImages {
   return Object.fromEntries(found.filter(([, image]) => image !== ''));
 }
 
-/** The same config with these images; everything else in it stays, whoever wrote it. */
+/** Sets these images, and preserves the rest of the config. */
 export function withImages(config: string, images: PartImages): string {
   const { documents } = parseDocuments(config);
   for (const { kind, path, part } of partImages) {
@@ -47,10 +47,10 @@ export function withImages(config: string, images: PartImages): string {
   return renderDocuments(documents);
 }
 
-/** `v1.34.1` of `ghcr.io/siderolabs/kubelet:v1.34.1`, also with a digest behind it. */
+/** Extracts `v1.34.1` from `ghcr.io/siderolabs/kubelet:v1.34.1`, with or without a digest. */
 export const versionOfImage = (image: string): string | undefined => /:(v\d[^@/]*)(@|$)/.exec(image)?.[1];
 
-/** Sets the value, or takes it away; what should hold it has to be there. */
+/** Sets the value at a path, or deletes it if `undefined`. Does nothing if the parent mapping is missing. */
 export function setAt(root: YAMLMap, path: readonly string[], value: Node | undefined): void {
   const [key = '', above] = [path.at(-1), path.length === 1 ? root : nodeAt(root, ...path.slice(0, -1))];
   if (!isMap(above)) return;

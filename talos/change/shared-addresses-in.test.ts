@@ -9,6 +9,6 @@ it.each([
     ['10.0.0.9'],
   ],
   ['{ version: v1alpha1, machine: { certSANs: [10.0.0.9] } }', []],
-])('%s shares %j', (config, addresses) => {
+])('%s has the VIPs %j', (config, addresses) => {
   expect(sharedAddressesIn(config)).toEqual(addresses);
 });

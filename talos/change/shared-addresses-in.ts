@@ -2,7 +2,7 @@ import { isMap, isScalar, isSeq } from 'yaml';
 import { nodeAt } from '../document/config-document.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
 
-/** The addresses for which a machine with this config stands for election, in either way of writing them. */
+/** Lists the VIPs that a machine with this config can hold, from both the legacy and the multi-document syntax. */
 export const sharedAddressesIn = (config: string): readonly string[] =>
   parseDocuments(config)
     .documents.flatMap(({ kind, root }) => {

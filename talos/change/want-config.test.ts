@@ -13,7 +13,7 @@ const wanted = (running: string, spec = exampleSpec()) =>
 
 describe('wantConfig', () => {
   it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.1', 'v1.15.0'])(
-    'wants nothing of a machine that runs what its rack file says: %s',
+    'finds no changes if the machine matches the rack file: %s',
     (talos) => {
       const spec = exampleSpec({ talos });
       const { changes, kubernetes } = wanted(runningOf(spec), spec);
@@ -21,7 +21,7 @@ describe('wantConfig', () => {
     },
   );
 
-  it('leaves the documents of the Talos that a machine was installed with, and where it was installed', () => {
+  it('keeps the document layout and install disk of the original install', () => {
     const network = { gateway: '10.0.0.1' };
     const running = runningOf(exampleSpec({ talos: 'v1.12.7', network }), { ...exampleDisk, serial: 'OTHER' });
     const { changes, config } = wanted(running, exampleSpec({ talos: 'v1.14.1', network }));
@@ -30,15 +30,15 @@ describe('wantConfig', () => {
     expect(config).not.toContain('KubeletConfig');
   });
 
-  it('leaves a machine of Talos 1.11 the probe without which a newer one never calls it ready', () => {
+  it('keeps the probe on a Talos 1.11 machine, which newer versions need to report ready', () => {
     const machine = exampleSpec().machines[0]!;
     const spec = exampleSpec({ talos: 'v1.13.9' });
     const { config, mended } = mendConfig(runningOf(exampleSpec({ talos: 'v1.11.6' })), { spec, machine });
-    expect(mended).toEqual(['without a gateway Talos never calls it ready']);
+    expect(mended).toEqual(['missing network probe (without a gateway, Talos never reports the node as ready)']);
     expect(wanted(config, spec).changes).toEqual([]);
   });
 
-  it('names one value that the rack file changes, and keeps all others', () => {
+  it('reports the one changed value and keeps all others', () => {
     const spec = exampleSpec(patches('machine: { sysctls: { vm.swappiness: "1" } }'));
     const { changes, config } = wanted(runningOf(), spec);
     expect(changes).toEqual([
@@ -50,7 +50,7 @@ describe('wantConfig', () => {
   it.each([
     { talos: 'v1.13.9', parts: 4 },
     { talos: 'v1.14.1', parts: 5 },
-  ])('leaves the versions of Kubernetes to its upgrade, and names them: $talos', ({ talos, parts }) => {
+  ])('reports Kubernetes version changes but leaves them to the Kubernetes upgrade: $talos', ({ talos, parts }) => {
     const newer = { ...exampleSpec({ talos }), kubernetes: { version: 'v1.35.0' } };
     const { changes, kubernetes, config } = wanted(runningOf(exampleSpec({ talos })), newer);
     expect(changes).toEqual([]);

@@ -9,25 +9,25 @@ import { renderDocuments } from '../patch/patch-documents.ts';
 import { keepValues } from './kept-values.ts';
 import { imagesOf, type PartImages, versionOfImage } from './part-images.ts';
 
-/** What the rack file wants of a machine that runs. */
+/** The desired config of an installed machine, according to the rack file. */
 export interface WantedConfig {
   readonly config: string;
-  /** Against the config that runs, without secrets; none when it has all of it. */
+  /** Differences from the live config, with secrets redacted. Empty if there is no drift. */
   readonly changes: readonly ConfigChange[];
-  /** What an upgrade of Kubernetes is to bring; the config leaves it as it runs. */
+  /** Version changes that are left to a Kubernetes upgrade; `config` keeps the running versions. */
   readonly kubernetes: readonly KubernetesChange[];
-  /** Of all parts of Kubernetes, as the rack file wants them. */
+  /** The desired images of all Kubernetes components. */
   readonly images: PartImages;
 }
 
-/** A part of Kubernetes that runs in another version than the rack file has. */
+/** A Kubernetes component whose running version differs from the rack file. */
 export interface KubernetesChange {
   readonly component: string;
   readonly runs: string;
   readonly wanted: string;
 }
 
-/** Kinds of documents that came with a form and are in every config of it, the newest first. 1.13 writes what 1.12 does. */
+/** Document kinds that identify a config's contract, newest first. Talos 1.13 uses the same layout as 1.12. */
 const signs: readonly { readonly kind: string; readonly form: TalosContract }[] = [
   { kind: 'DiskSMARTConfig', form: 'v1.15' },
   { kind: 'KubeClusterConfig', form: 'v1.14' },
@@ -35,9 +35,9 @@ const signs: readonly { readonly kind: string; readonly form: TalosContract }[] 
 ];
 
 /**
- * The config of a machine that has one already. It keeps the form of the Talos that the machine was installed with, whatever that
- * was upgraded to, and what an install or an upgrade brings stays as it runs. Faults of `renderMachineConfig`, and
- * `talos/config-unreadable`.
+ * Renders the desired config of an installed machine. It keeps the document layout of the Talos version that the
+ * machine was installed with, even after upgrades, and the live values that only an install or upgrade changes. Throws
+ * the faults of `renderMachineConfig`, and `talos/config-unreadable`.
  */
 export function wantConfig(
   running: string,
@@ -46,7 +46,7 @@ export function wantConfig(
 ): WantedConfig {
   const now = parseDocuments(running).documents;
   const form = signs.find(({ kind }) => now.some((document) => document.kind === kind))?.form ?? 'v1.11';
-  // Where it is installed stays as it runs.
+  // The placeholder disk is replaced by the live install settings below.
   const rendered = renderMachineConfig({ ...request, form, installDisk: placeholderDisk });
   const documents = parseDocuments(rendered).documents;
   const [before, images] = [imagesOf(now), imagesOf(documents)];

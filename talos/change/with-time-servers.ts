@@ -4,7 +4,7 @@ import { parseDocuments } from '../document/parse-documents.ts';
 import { renderDocuments } from '../patch/patch-documents.ts';
 import { setAt } from './part-images.ts';
 
-/** The same config with these NTP servers, wherever it speaks of time; `undefined` when that changes nothing. */
+/** Sets the NTP servers, in TimeSyncConfig or in `machine.time`. Returns `undefined` if they are already set. */
 export function withTimeServers(config: string, servers: readonly string[]): string | undefined {
   const { documents } = parseDocuments(config);
   const own = documents.find(({ kind }) => kind === 'TimeSyncConfig');

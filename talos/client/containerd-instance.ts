@@ -1,8 +1,8 @@
 import { ContainerDriver, ContainerdNamespace } from '../gen/common/common_pb.ts';
 
 /**
- * Where a machine keeps images: `system` for Talos itself (upgrades), `cri` for Kubernetes, `inmem` before it is
- * installed. They share nothing.
+ * The separate image stores of a machine: `system` for Talos itself (upgrades), `cri` for Kubernetes, and `inmem`
+ * before the install.
  */
 export type ContainerdInstance = 'system' | 'cri' | 'inmem';
 

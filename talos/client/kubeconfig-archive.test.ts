@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { extractKubeconfig } from './kubeconfig-archive.ts';
 
-/** A ustar header and the content, without the padding and the end blocks that Talos leaves out. */
+/** Builds a ustar header and content without the padding and end blocks, which Talos omits. */
 function unclosedTar(content: string, size = Buffer.byteLength(content)): Buffer {
   const header = Buffer.alloc(512);
   header.write('kubeconfig', 0);
@@ -13,7 +13,7 @@ function unclosedTar(content: string, size = Buffer.byteLength(content)): Buffer
 }
 
 describe('extractKubeconfig', () => {
-  it('reads the one file of a tar that was never closed', () => {
+  it('reads the single file of an unterminated tar', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (content) => {
         expect(extractKubeconfig(gzipSync(unclosedTar(content)))).toBe(content);
@@ -21,15 +21,15 @@ describe('extractKubeconfig', () => {
     );
   });
 
-  it('gives nothing for a file that is shorter than its header says', () => {
+  it('returns undefined for a file that is shorter than its header states', () => {
     expect(extractKubeconfig(gzipSync(unclosedTar('apiVersion: v1', 15)))).toBeUndefined();
   });
 
-  it('gives nothing for a bomb', () => {
+  it('returns undefined for a gzip bomb', () => {
     expect(extractKubeconfig(gzipSync(unclosedTar('x'.repeat(5_000_000))))).toBeUndefined();
   });
 
-  it('reads or gives nothing, and never throws, for arbitrary bytes, gzipped or not', () => {
+  it('never throws on arbitrary bytes, gzipped or not', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2000 }), (bytes) => {
         extractKubeconfig(bytes);

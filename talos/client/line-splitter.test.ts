@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { LineSplitter } from './line-splitter.ts';
 
 describe('LineSplitter', () => {
-  it('finds the same lines wherever the text was cut', () => {
+  it('yields the same lines however the text is chunked', () => {
     const line = fc.string().map((text) => text.replaceAll(/[\r\n]/g, ''));
     fc.assert(
       fc.property(fc.array(line), fc.constantFrom('\n', '\r\n'), fc.array(fc.nat(100)), (lines, end, cuts) => {
@@ -21,7 +21,7 @@ describe('LineSplitter', () => {
     );
   });
 
-  it('takes a last line without an end for a line', () => {
+  it('yields a final line that has no newline', () => {
     const found: string[] = [];
     const splitter = new LineSplitter((one) => found.push(one));
     splitter.push('a\nb');

@@ -1,4 +1,4 @@
-/** Makes lines of a text that comes in pieces which are cut anywhere. */
+/** Splits text that arrives in arbitrary chunks into lines. */
 export class LineSplitter {
   readonly #onLine: (line: string) => void;
   #rest = '';
@@ -13,7 +13,7 @@ export class LineSplitter {
     for (const line of lines) this.#onLine(line);
   }
 
-  /** What is left is a line too, unless it is empty. */
+  /** Flushes the remaining text, if any, as a final line. */
   end(): void {
     if (this.#rest !== '') this.#onLine(this.#rest);
     this.#rest = '';

@@ -5,10 +5,10 @@ import type { CosiResource, ResourceKind } from './resources/cosi-resource.ts';
 
 export type Listed =
   | { readonly kind: 'listed'; readonly resources: readonly CosiResource[] }
-  /** This Talos has no such type: none of its resources will ever be there. */
+  /** This Talos version does not have the resource type. */
   | { readonly kind: 'not-supported' };
 
-/** All resources of a type that some versions of Talos do not have. */
+/** Lists resources of a type that some Talos versions lack. */
 export async function listIfSupported(
   client: Pick<CosiCalls, 'cosiList'>,
   kind: ResourceKind,

@@ -21,13 +21,13 @@ import { serveTalos, type TalosServer, type TalosServerOptions } from '../testin
 import { trueRandom } from '../testing/true-random.ts';
 import { connectTalos, type TalosClient } from './talos-client.ts';
 
-/** OpenSSL judges certificates by the real time. */
+/** OpenSSL validates certificates against the real clock. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 const ports = { clock, random: trueRandom };
 const secret = 'top.secret.token';
 const largestId = 2n ** 64n - 1n;
 
-/** The tar header and file of a kubeconfig of 3 bytes. */
+/** The tar header and content of a 3-byte kubeconfig. */
 const archive = Buffer.alloc(515);
 archive.write('00000000003\0', 124);
 archive.write('k8s', 512);
@@ -108,7 +108,7 @@ describe('connectTalos', () => {
     server.close();
   });
 
-  it('reads one resource, and nothing where there is none', async () => {
+  it('gets a resource, or undefined if it does not exist', async () => {
     const kind = { namespace: 'runtime', type: 'MachineStatuses.runtime.talos.dev' };
     expect(await client.cosiGet({ ...kind, id: 'machine' })).toMatchObject({
       id: 'machine',
@@ -117,7 +117,7 @@ describe('connectTalos', () => {
     expect(await client.cosiGet({ ...kind, id: 'nobody' })).toBeUndefined();
   });
 
-  it('refuses a list with a resource that is not well-formed, and one of a type that Talos does not have', async () => {
+  it('fails to list a malformed resource or an unsupported type', async () => {
     const namespace = 'runtime';
     await expect(client.cosiList({ namespace, type: 'Disks.block.talos.dev' })).rejects.toMatchObject({
       code: 'talos/garbled',
@@ -127,7 +127,7 @@ describe('connectTalos', () => {
     });
   });
 
-  it('tells which mode Talos used to apply a config', async () => {
+  it('returns the apply mode that Talos used', async () => {
     expect(await client.applyConfiguration({ config: 'version: v1alpha1\n', mode: 'AUTO' })).toEqual({
       mode: 'NO_REBOOT',
       details: '',
@@ -135,7 +135,7 @@ describe('connectTalos', () => {
     });
   });
 
-  it('quotes why Talos refuses a config, without the secrets in it', async () => {
+  it('quotes why Talos rejected a config, with secrets redacted', async () => {
     const config = `machine:\n  token: ${secret}\n  typo: refuse me\n`;
     const refusal = client.applyConfiguration({ config, mode: 'AUTO' });
     await expect(refusal).rejects.toMatchObject({
@@ -145,17 +145,17 @@ describe('connectTalos', () => {
     await expect(refusal).rejects.not.toMatchObject({ message: expect.stringContaining(secret) as string });
   });
 
-  it('tells a second bootstrap from a failed one', async () => {
+  it('distinguishes a repeated bootstrap from a failed one', async () => {
     await expect(client.bootstrap()).rejects.toMatchObject({ code: 'talos/already-exists', kind: 'operator' });
   });
 
-  it('keeps all 64 bits of the id of an etcd member', async () => {
+  it('preserves all 64 bits of an etcd member ID', async () => {
     expect(await client.etcdMembers()).toEqual([
       { id: largestId, hostname: 'node-1', peerUrls: ['https://10.0.0.11:2380'], clientUrls: [], isLearner: false },
     ]);
   });
 
-  it('says of each service in what state it is and what was last heard of it', async () => {
+  it('returns the state and last message of each service', async () => {
     expect(await client.services()).toEqual([
       { id: 'etcd', state: 'Preparing', lastMessage: 'Running pre state', messages: ['first', 'Running pre state'] },
       { id: 'apid', state: 'Running', isHealthy: true, lastMessage: '', messages: [] },
@@ -163,18 +163,18 @@ describe('connectTalos', () => {
     ]);
   });
 
-  it('reads the version, and the kubeconfig from its pieces', async () => {
+  it('reads the version and reassembles the kubeconfig from chunks', async () => {
     expect(await client.version()).toEqual({ tag: 'v1.13.9', arch: 'amd64', platform: '' });
     expect(await client.kubeconfig()).toBe('k8s');
   });
 
-  it('does not believe a machine whose certificate another authority signed', async () => {
+  it('rejects a server certificate signed by another CA', async () => {
     const stranger = connectTalos({ address: '127.0.0.1', port: server.port, keys: foreignKeys });
     await expect(stranger.version()).rejects.toMatchObject({ code: 'talos/foreign-certificate', kind: 'operator' });
     stranger.close();
   });
 
-  it('does not believe a machine whose certificate names another address', async () => {
+  it('rejects a server certificate issued for another address', async () => {
     const keys = await createAdminKeys({ osCa: authority }, ports);
     const other = await serveTalos({
       authority,
@@ -193,25 +193,25 @@ describe('connectTalos', () => {
     elsewhere.close();
   });
 
-  it('says that a certificate is required when it has none', async () => {
+  it('reports that a client certificate is required', async () => {
     const nobody = connectTalos({ address: '127.0.0.1', port: server.port });
     await expect(nobody.version()).rejects.toMatchObject({ code: 'talos/certificate-required', kind: 'operator' });
     nobody.close();
   });
 
-  it('takes a closed port for a machine that may yet come', async () => {
+  it('treats a closed port as retryable', async () => {
     const absent = connectTalos({ address: '127.0.0.1', port: 1 });
     await expect(absent.version()).rejects.toMatchObject({ code: 'talos/unreachable', kind: 'environment' });
     absent.close();
   });
 
-  it('ends a call at the signal of its caller', async () => {
+  it('cancels a call when its signal aborts', async () => {
     const signal = AbortSignal.abort();
     await expect(client.version({ signal })).rejects.toMatchObject({ code: 'talos/cancelled', kind: 'environment' });
     await expect(client.kubeconfig({ signal })).rejects.toMatchObject({ code: 'talos/cancelled' });
   });
 
-  it('ends what is under way when it is closed, and makes no call after that', async () => {
+  it('cancels pending calls on close and refuses new ones', async () => {
     const asked = Promise.withResolvers<true>();
     const silent = await serveTalos({
       authority,
@@ -234,7 +234,7 @@ describe('connectTalos', () => {
     silent.close();
   });
 
-  it('ends a call that is not answered at its deadline', async () => {
+  it('fails an unanswered call at its deadline', async () => {
     const silent = await serveTalos({
       authority,
       demandsClientCertificate: false,
@@ -250,7 +250,7 @@ describe('connectTalos', () => {
     silent.close();
   });
 
-  it('refuses to try a config in maintenance mode, where Talos would install and forget it', async () => {
+  it('refuses TRY in maintenance mode, where Talos would install and then discard the config', async () => {
     const nobody = connectTalos({ address: '127.0.0.1', port: 1 });
     const attempt = nobody.applyConfiguration({ config: 'machine: {}', mode: 'TRY' });
     await expect(attempt).rejects.toMatchObject({ code: 'talos/refused' });
@@ -259,7 +259,7 @@ describe('connectTalos', () => {
 
   describe('a stream', () => {
     const quiet: TalosServerOptions['machine'] = {
-      // One piece, and then nothing for ever.
+      // Sends one chunk, then stalls.
       read: (call) => void call.write(create(DataSchema, { bytes: Buffer.from('piece') })),
       events: () => undefined,
       etcdSnapshot: (call) => {
@@ -279,16 +279,16 @@ describe('connectTalos', () => {
     });
     const late = { code: 'talos/unreachable', message: expect.stringContaining('no answer in time') as string };
 
-    it('that falls silent in the middle is a fault', async () => {
+    it('fails if it stalls midway', async () => {
       const pieces = waiting.readFile('/x', { deadline: millis(100) });
       await expect(Array.fromAsync(pieces)).rejects.toMatchObject(late);
     });
 
-    it('that never begins is a fault, also one that would never end', async () => {
+    it('fails if it never starts, even if it is endless', async () => {
       await expect(waiting.events({}, { deadline: millis(1) }).next()).rejects.toMatchObject(late);
     });
 
-    it('that breaks off is a fault after what came before', async () => {
+    it('yields what it received before failing', async () => {
       const seen: string[] = [];
       const read = async () => {
         for await (const piece of waiting.etcdSnapshot()) seen.push(Buffer.from(piece).toString());
@@ -297,7 +297,7 @@ describe('connectTalos', () => {
       expect(seen).toEqual(['half']);
     });
 
-    it('ends at the signal of its caller, also while nothing comes', async () => {
+    it('ends when its signal aborts, even while idle', async () => {
       const leave = new AbortController();
       const pieces = waiting.readFile('/x', { signal: leave.signal });
       await pieces.next();
@@ -307,7 +307,7 @@ describe('connectTalos', () => {
     });
   });
 
-  describe('through several control planes', () => {
+  describe('with several control plane endpoints', () => {
     const asked: string[] = [];
     const endpoint = (name: string, answer: 'well' | 'badly' | 'never') =>
       serveTalos({
@@ -333,14 +333,14 @@ describe('connectTalos', () => {
       for (const server of servers) server.close();
     });
 
-    it('asks the next one when the call could not be sent to the first, and begins with it the next time', async () => {
+    it('fails over if the call could not be sent, and stays on the new endpoint', async () => {
       const routed = await through(1, await endpoint('second', 'well'));
       expect([await routed.reboot(), await routed.reboot()]).toEqual(['second', 'second']);
       expect(asked).toEqual(['second for 10.0.0.12', 'second for 10.0.0.12']);
       routed.close();
     });
 
-    it('does nothing twice: a call that has left is not made again', async () => {
+    it('does not repeat a call that was already sent', async () => {
       const routed = await through(await endpoint('first', 'badly'), await endpoint('second', 'well'));
       await expect(routed.reboot()).rejects.toMatchObject({
         code: 'talos/unreachable',
@@ -350,7 +350,7 @@ describe('connectTalos', () => {
       routed.close();
     });
 
-    it('turns away from one that is silent', async () => {
+    it('switches away from an unresponsive endpoint', async () => {
       const routed = await through(await endpoint('first', 'never'), await endpoint('second', 'well'));
       await expect(routed.reboot('DEFAULT', { deadline: millis(300) })).rejects.toMatchObject({
         code: 'talos/unreachable',
@@ -359,7 +359,7 @@ describe('connectTalos', () => {
       routed.close();
     });
 
-    it('gives the fault of the last one when none can be reached', async () => {
+    it('throws the fault of the last endpoint if all are unreachable', async () => {
       const routed = await through(1, 2);
       await expect(routed.reboot()).rejects.toMatchObject({ code: 'talos/unreachable', kind: 'environment' });
       routed.close();

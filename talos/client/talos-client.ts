@@ -15,8 +15,8 @@ export type { EtcdAlarm, EtcdMember, EtcdStatus } from './calls/etcd-calls.ts';
 export type { TalosService, TalosVersion } from './calls/status-calls.ts';
 
 /**
- * One machine's Talos API. Every method rejects with a fault of talos-faults.ts, at the latest at its deadline, and only
- * an `environment` fault is worth another try.
+ * The Talos API of one machine. Every method fails with a fault from talos-faults.ts, by its deadline at the latest.
+ * Only `environment` faults are worth retrying.
  */
 export interface TalosClient
   extends ConfigCalls,
@@ -34,7 +34,7 @@ export interface TalosClient
   close(): void;
 }
 
-/** A client of the machine's Talos API. Opens no connection before the first call. */
+/** Creates a Talos API client. It connects on the first call. */
 export function connectTalos(target: TalosTarget): TalosClient {
   const channel = openChannel(target);
   return {

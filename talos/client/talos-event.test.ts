@@ -21,16 +21,16 @@ const event = (typeUrl: string, value: Uint8Array) =>
   create(EventSchema, { id: 'c0', actorId: 'a', data: { typeUrl, value } });
 
 describe('decodeEvent', () => {
-  it('leaves out the hello, and kinds that it does not know', () => {
+  it('skips the hello event and unknown event types', () => {
     expect(decodeEvent(create(EventSchema, {}), about)).toBeUndefined();
     expect(decodeEvent(event('', new Uint8Array()), about)).toBeUndefined();
     expect(decodeEvent(event('talos/runtime/machine.FutureEvent', Uint8Array.of(8, 1)), about)).toBeUndefined();
-    // The prefix that everybody else uses is not Talos'.
+    // Talos does not use the standard type URL prefix.
     const value = toBinary(SequenceEventSchema, create(SequenceEventSchema, { sequence: 'boot' }));
     expect(decodeEvent(event('type.googleapis.com/machine.SequenceEvent', value), about)).toBeUndefined();
   });
 
-  it('keeps every word of a sequence and of the status of a machine', () => {
+  it('preserves every field of sequence and machine status events', () => {
     const words = fc.string({ unit: 'grapheme' });
     fc.assert(
       fc.property(words, words, fc.boolean(), (sequence, reason, ready) => {
@@ -53,14 +53,14 @@ describe('decodeEvent', () => {
     );
   });
 
-  it('names the number of an action that it does not know', () => {
+  it('reports the number of an unknown action', () => {
     const value = toBinary(SequenceEventSchema, create(SequenceEventSchema, { action: 77 as never }));
     expect(() => decodeEvent(event('talos/runtime/machine.SequenceEvent', value), about)).toThrow(
-      'it says 77 where we know NOOP, START, STOP',
+      'unknown enum value 77 (expected one of NOOP, START, STOP)',
     );
   });
 
-  it('gives an event, nothing, or the fault talos/garbled for arbitrary bytes', () => {
+  it('returns an event or undefined, or throws talos/garbled, for arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.constantFrom(...kinds), fc.uint8Array({ maxLength: 60 }), (kind, value) => {
         try {

@@ -21,7 +21,7 @@ import { talosGarbled } from '../wire/talos-faults.ts';
 import { enumName } from './resources/enum-name.ts';
 
 type What =
-  /** NOOP with an error: it did not begin. LOCKED: because another one holds the machine. */
+  /** NOOP with an error means that the sequence did not start; code LOCKED means that another one holds the lock. */
   | {
       readonly type: 'sequence';
       readonly sequence: string;
@@ -35,7 +35,7 @@ type What =
       readonly service: string;
       readonly action: keyof typeof ServiceAction;
       readonly message: string;
-      /** `undefined` when the service has no health check or none has run. */
+      /** `undefined` if the service has no health check, or it has not run yet. */
       readonly isHealthy?: boolean;
     }
   | { readonly type: 'restart'; readonly command: bigint }
@@ -45,16 +45,16 @@ type What =
   | {
       readonly type: 'machine-status';
       readonly stage: keyof typeof MachineStage;
-      /** Also true in the stages that have no conditions, such as MAINTENANCE. */
+      /** Also true in stages that have no conditions, such as MAINTENANCE. */
       readonly isReady: boolean;
       readonly unmetConditions: readonly string[];
     };
 
-/** Something that happened on a machine, in Talos' words. */
+/** A Talos runtime event. */
 export type TalosEvent = What & {
-  /** Grows with time within one boot. */
+  /** Increases over time within one boot. */
   readonly id: string;
-  /** Of the call that has caused it; empty for what the machine does by itself. */
+  /** Actor ID of the call that caused it. Empty if the machine acted on its own. */
   readonly actorId: string;
 };
 
@@ -68,7 +68,7 @@ interface Decoder {
   decode(bytes: Uint8Array, about: About): What;
 }
 
-/** Not the prefix of google.protobuf.Any: Talos has its own. */
+/** Talos uses its own type URL prefix, not the usual one of google.protobuf.Any. */
 const decoder = <Schema extends DescMessage>(
   schema: Schema,
   describe: (message: MessageShape<Schema>, about: About) => What,
@@ -114,8 +114,8 @@ const decoders: readonly Decoder[] = [
 ];
 
 /**
- * One message of the event stream; `undefined` for the hello at its beginning and for kinds of events that we do not
- * know. Fault `talos/garbled` for a known kind with a content that cannot be read.
+ * Decodes one message of the event stream. Returns `undefined` for the initial hello and for unknown event types.
+ * Throws `talos/garbled` if a known type cannot be decoded.
  */
 export function decodeEvent({ data, id, actorId }: Event, about: About): TalosEvent | undefined {
   if (data === undefined) return undefined;
@@ -127,6 +127,6 @@ function read<Schema extends DescMessage>(schema: Schema, bytes: Uint8Array, abo
   try {
     return fromBinary(schema, bytes);
   } catch {
-    throw talosGarbled({ ...about, reason: `${schema.name} is not well-formed` });
+    throw talosGarbled({ ...about, reason: `${schema.name} is malformed` });
   }
 }

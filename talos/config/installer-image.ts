@@ -7,8 +7,8 @@ const publicFactory = 'factory.talos.dev';
 type Talos = Pick<RackSpec, 'talos'>;
 
 /**
- * The image, with its tag, by which machines of this rack file install Talos: that of its schematic, whose id is computed
- * here, the one it names, or the one without extensions. Fault `talos/schematic-not-computable`.
+ * Returns the tagged installer image for a rack file: the Image Factory image of its schematic (the ID is computed
+ * locally), its explicit installer, or the one without extensions. Throws `talos/schematic-not-computable`.
  */
 export function installerImage({ talos }: Talos): string {
   const { version, installer = plainInstaller, factory = publicFactory, secureBoot = false } = talos;
@@ -18,15 +18,15 @@ export function installerImage({ talos }: Talos): string {
 }
 
 /**
- * The schematic of the images that machines of this rack file install; `undefined` when the installer is none of an Image
- * Factory. Fault `talos/schematic-not-computable`.
+ * Returns the schematic ID of the rack file's installer, or `undefined` if it is not an Image Factory image. Throws
+ * `talos/schematic-not-computable`.
  */
 export const installerSchematic = (spec: Talos): string | undefined =>
   parseInstallerReference(installerImage(spec))?.schematic;
 
 /**
- * The extensions that machines of this rack file install, named as Talos names them (`drbd`); `undefined` when neither the
- * rack file nor the name of the installer tells.
+ * Returns the extensions in the rack file's installer by their Talos names, such as `drbd`. Returns `undefined` if they
+ * cannot be derived from the rack file or the image name.
  */
 export function installerExtensions({ talos }: Talos): readonly string[] | undefined {
   const { schematic, installer = plainInstaller } = talos;
@@ -39,7 +39,7 @@ export function installerExtensions({ talos }: Talos): readonly string[] | undef
 
 const emptySchematicId = schematicId({});
 
-/** The id of the rack file's schematic; without one, that of the images which have nothing added. */
+/** Returns the ID of the rack file's schematic, or of the empty schematic if it has none. */
 function rackSchematicId({ talos: { schematic } }: Talos): string {
   if (schematic === undefined) return emptySchematicId;
   return typeof schematic === 'string' ? schematic : schematicId(schematic as Parameters<typeof schematicId>[0]);

@@ -6,9 +6,9 @@ import { contractOf } from '../document/talos-contract.ts';
 import { patchText } from './patches/config-patches.ts';
 
 /**
- * Kinds that a machine may start with before anybody has looked at its disks: they set up links, addresses, names and time,
- * say where logs go and whom to trust. None of them writes a disk, runs a program, or hands the machine to somebody else;
- * whatever else Talos knows, volumes and unattended installs among it, is refused.
+ * Kinds that a machine may boot with before its disks have been inspected. They configure links, addresses, names,
+ * time, logging and trusted roots. None writes to a disk, runs a program or hands control to another system. Every
+ * other kind is rejected, including volumes and unattended installs.
  */
 const allowedKinds: ReadonlySet<string> = new Set([
   'BlackholeRouteConfig',
@@ -31,14 +31,14 @@ const allowedKinds: ReadonlySet<string> = new Set([
   'VRFConfig',
 ]);
 
-/** The documents as one text, in their order. */
+/** Concatenates the documents in order. */
 export const renderMaintenanceConfig = (parts: readonly ConfigPatchSpec[]): string =>
   parts.map((part) => `${patchText(part).trimEnd()}\n`).join('---\n');
 
 /**
- * What keeps documents from being the config of a machine in maintenance mode: what Talos would refuse, a document that is
- * there twice, the main document (with it Talos would install by itself), and kinds that do more than they may before the
- * disks of the machine were shown to anybody. Quotes no value.
+ * Validates a maintenance config. Rejects anything that Talos would reject, duplicate documents, the main document
+ * (which makes Talos install itself), and kinds that are unsafe before the operator has seen the machine's disks. Never
+ * quotes a value.
  */
 export function checkMaintenanceConfig(
   parts: readonly ConfigPatchSpec[],
@@ -53,9 +53,9 @@ export function checkMaintenanceConfig(
       const refuse = (message: string): ConfigProblem[] => [
         { document: titleOf(document), path: '', ...(line === undefined ? {} : { line }), message },
       ];
-      if (document.kind === '') return refuse('is what installs a machine, which only an approved plan may');
+      if (document.kind === '') return refuse('would install Talos, which only an approved plan may do');
       if (allowedKinds.has(document.kind)) return checkFields(document, minor);
-      return refuse(`is not for a machine in maintenance mode; allowed: ${[...allowedKinds].join(', ')}`);
+      return refuse(`is not allowed in maintenance mode; allowed: ${[...allowedKinds].join(', ')}`);
     }),
   ];
 }

@@ -4,8 +4,8 @@ import type { TalosSecrets } from '../keys/secrets/talos-secrets.ts';
 import type { MachineConfigRequest } from './machine-config-request.ts';
 
 /**
- * What the config of a machine is made from while neither the machine nor the cluster exist: texts in the right form that
- * open nothing. For judging patches; it must never be sent.
+ * Builds a config request with a placeholder disk and well-formed dummy secrets, to validate patches before the machine
+ * or the cluster exists. The resulting config must never be applied.
  */
 export function placeholderRequest(spec: RackSpec, machine: MachineSpec): MachineConfigRequest {
   const { bond, links = [] } = machine.network ?? {};
@@ -38,7 +38,7 @@ const secrets: TalosSecrets = {
   osCa: pair('os'),
 };
 
-/** For a config of which nothing is installed. */
+/** A stand-in disk for configs that are not used to install. */
 export const placeholderDisk: Disk = {
   name: 'placeholder',
   path: '/dev/placeholder',

@@ -1,18 +1,16 @@
 import { Document, visit } from 'yaml';
 import type { PlainDocument } from '../document-builder/config-document.ts';
 
-/** What Talos takes for a number or a merge, but a writer of YAML 1.1 leaves unquoted. */
+/** Strings that Talos parses as a number or a merge key, but that a YAML 1.1 writer leaves unquoted. */
 const meaningForTalosAlone = /^([-+]?0[ob][-+0-9_]*|[-+.0-9][0-9a-fox.+-]*_[0-9a-fox_.+-]*|<<)$/i;
 
-/** What Talos' reader refuses or takes for a line break unless it is escaped, and a writer of YAML leaves as it is. */
+/** Characters that Talos rejects or treats as line breaks unless escaped, but that the YAML writer does not escape. */
 const unreadable = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
-/** Lines whose blanks at the beginning or alone on a line Talos' reader takes for indentation. */
+/** Multi-line strings whose leading whitespace, or whitespace-only lines, Talos would read as indentation. */
 const ambiguousBlock = /^\s[^]*\n|^\n|\n[ \t]+(\n|$)/;
 
-/**
- * A machine config as text. YAML 1.1 and 1.2 readers take the same values from it; equal documents give equal text.
- */
+/** Serializes a machine config deterministically, so that YAML 1.1 and 1.2 parsers read the same values. */
 export const renderConfigText = (documents: readonly PlainDocument[]): string =>
   documents.map((document) => renderDocument(document)).join('---\n');
 

@@ -9,7 +9,7 @@ interface Tree {
   readonly [key: string]: unknown;
 }
 
-/** The documents by kind; the main one has none. */
+/** Indexes the documents by kind. The main document has none. */
 function documentsOf(text: string): Map<string, Tree> {
   const documents = parseAllDocuments(text).map((document) => document.toJS() as Tree);
   return new Map(documents.map((document) => [document.kind ?? 'main', document]));
@@ -19,7 +19,7 @@ const render = (...request: Parameters<typeof exampleRequest>) =>
 const encoded = (pem: string) => Buffer.from(pem).toString('base64');
 
 describe('renderMachineConfig', () => {
-  it('gives a control plane the keys of the authorities', () => {
+  it('gives a control plane the CA keys', () => {
     const main = render('controlplane').get('main');
     expect(main).toMatchObject({
       machine: {
@@ -37,7 +37,7 @@ describe('renderMachineConfig', () => {
     });
   });
 
-  it('gives a worker no key of any authority', () => {
+  it('gives a worker no CA key', () => {
     const text = renderMachineConfig(exampleRequest('worker'));
     const { osCa, kubernetesCa, etcdCa, aggregatorCa, serviceAccountKey, secretboxEncryptionSecret } = fakeSecrets;
     const keys = [osCa.key, kubernetesCa.key, etcdCa.key, aggregatorCa.key, serviceAccountKey];
@@ -48,7 +48,7 @@ describe('renderMachineConfig', () => {
     });
   });
 
-  it('installs the release of the rack file on the one disk, by its own name and not by its place', () => {
+  it('installs the requested version on a disk selected by identity, not by device path', () => {
     const install = {
       diskSelector: { serial: exampleDisk.serial, wwid: exampleDisk.wwid },
       image: 'ghcr.io/siderolabs/installer:v1.13.9',
@@ -60,7 +60,7 @@ describe('renderMachineConfig', () => {
     }
   });
 
-  it('gives the machine its name and its address, and the gateway only when there is one', () => {
+  it('sets the hostname and address, and the gateway only if there is one', () => {
     const documents = render('worker');
     expect(documents.get('HostnameConfig')).toEqual({
       apiVersion: 'v1alpha1',
@@ -75,7 +75,7 @@ describe('renderMachineConfig', () => {
     expect(withGateway.get('LinkConfig')).toEqual({ ...link, addresses, routes: [{ gateway: '10.0.0.1' }] });
   });
 
-  it('quotes what a reader of YAML 1.1 would take for something else', () => {
+  it('quotes strings that a YAML 1.1 parser would misread', () => {
     expect(renderMachineConfig(exampleRequest('worker'))).toContain('auto: "off"');
     for (const serial of ['0123', '1e5', 'off', '12:30', '0x1F', '1_000', 'null', '~']) {
       const request = { ...exampleRequest('worker'), installDisk: { ...exampleDisk, serial } };
@@ -83,12 +83,12 @@ describe('renderMachineConfig', () => {
     }
   });
 
-  it('shares the address of the Kubernetes API among control planes only', () => {
+  it('configures the VIP on control planes only', () => {
     expect(render('worker').has('Layer2VIPConfig')).toBe(false);
     expect(render('controlplane').get('Layer2VIPConfig')).toMatchObject({ name: '10.0.0.10', link: 'enp1s0' });
   });
 
-  it('asks the name and time servers of the rack file', () => {
+  it('uses the DNS and NTP servers from the rack file', () => {
     const bare = render('worker');
     expect(bare.has('ResolverConfig')).toBe(false);
     expect(bare.get('TimeSyncConfig')).toMatchObject({ enabled: true, bootTimeout: '2m0s' });
@@ -105,13 +105,13 @@ describe('renderMachineConfig', () => {
     });
   });
 
-  it('runs kube-proxy only beside the pod network that Talos brings', () => {
+  it('runs kube-proxy only with the built-in CNI', () => {
     const mainWith = (cni: 'none' | 'flannel') => render('controlplane', exampleSpec({ cluster: { cni } })).get('main');
     expect(mainWith('none')).toHaveProperty('cluster.proxy', { disabled: true });
     expect(mainWith('flannel')).toHaveProperty('cluster.proxy', { image: 'registry.k8s.io/kube-proxy:v1.34.1' });
   });
 
-  it('gives the same text for the same request', () => {
+  it('renders the same text for the same request', () => {
     expect(renderMachineConfig(exampleRequest('controlplane'))).toBe(
       renderMachineConfig(exampleRequest('controlplane')),
     );
@@ -119,7 +119,7 @@ describe('renderMachineConfig', () => {
 
   const at = (talos: string, network = {}) => exampleSpec({ talos, network });
 
-  it('puts all into one document for 1.11', () => {
+  it('renders a single document for 1.11', () => {
     const network = { gateway: '10.0.0.1', nameservers: ['10.0.0.2'], timeServers: ['10.0.0.4'] };
     const documents = render('controlplane', at('v1.11.6', network));
     expect([...documents.keys()]).toEqual(['main']);
@@ -147,7 +147,7 @@ describe('renderMachineConfig', () => {
     expect(bare).toHaveProperty('machine.network.interfaces', [{ interface: 'enp1s0', addresses: ['10.0.0.12/24'] }]);
   });
 
-  it('leaves to the main document of 1.14 only what makes a machine one of its cluster', () => {
+  it('keeps only the cluster identity in the main document for 1.14', () => {
     for (const role of ['controlplane', 'worker'] as const) {
       const main = render(role, at('v1.14.0')).get('main') as unknown as Record<'machine' | 'cluster', Tree>;
       expect(Object.keys(main.machine)).toEqual(['type', 'token', 'ca', 'certSANs', 'features']);
@@ -155,7 +155,7 @@ describe('renderMachineConfig', () => {
     }
   });
 
-  it('gives a 1.14 machine the documents that Talos itself writes for its role, and those of the rack file', () => {
+  it('renders the default 1.14 documents for the role, plus those from the rack file', () => {
     const everywhere = [
       ...['main', 'DiscoveryIdentityConfig', 'UnattendedInstallConfig', 'VolumeConfig', 'FilesystemTrimConfig'],
       ...['SecurityProfileConfig', 'HostnameConfig', 'LinkConfig', 'ResolverConfig', 'TimeSyncConfig'],
@@ -173,7 +173,7 @@ describe('renderMachineConfig', () => {
     ]);
   });
 
-  it('gives a 1.14 control plane the keys of the authorities as they are, and a worker none', () => {
+  it('gives a 1.14 control plane the CA keys as plain PEM, and a worker none', () => {
     const documents = render('controlplane', at('v1.14.0'));
     const { kubernetesCa, aggregatorCa, serviceAccountKey, secretboxEncryptionSecret } = fakeSecrets;
     expect(documents.get('KubeAPIServerCAConfig')).toHaveProperty('issuingCA.key', kubernetesCa.key);
@@ -191,18 +191,18 @@ describe('renderMachineConfig', () => {
     expect(documentsOf(worker).get('KubeAPIServerCAConfig')).toMatchObject({ acceptedCAs: [kubernetesCa.crt] });
   });
 
-  it('gives a 1.15 machine what a 1.14 one gets, the health of its disks, and a KubePrism that looks who is ready', () => {
+  it('adds SMART monitoring and the KubePrism readiness check for 1.15', () => {
     for (const role of ['controlplane', 'worker'] as const) {
       const [older, newer] = [render(role, at('v1.14.5')), render(role, at('v1.15.0'))];
       expect([...newer.keys()].filter((kind) => !older.has(kind))).toEqual(['DiskSMARTConfig']);
       expect(newer.get('KubePrismConfig')).toEqual({ ...older.get('KubePrismConfig'), readinessCheck: true });
-      // The section says to etcd what no document of it can; a worker with trustdCheckExtKeyUsage could not renew its
-      // certificate at a control plane of 1.14.
+      // No etcd document can express `cluster.etcd.subnet`. With trustdCheckExtKeyUsage, a worker could not renew its
+      // certificate at a 1.14 control plane.
       expect(newer.get('main')).toEqual(older.get('main'));
     }
   });
 
-  it('brings pod network and kube-proxy of a 1.14 cluster together, or neither', () => {
+  it('enables the CNI and kube-proxy together, or neither, for 1.14', () => {
     const withCni = (cni: 'none' | 'flannel') =>
       render('controlplane', exampleSpec({ talos: 'v1.14.0', cluster: { cni } }));
     expect(withCni('none').get('KubeProxyConfig')).toHaveProperty('enabled', false);
@@ -211,7 +211,7 @@ describe('renderMachineConfig', () => {
     expect(withCni('flannel').has('KubeFlannelCNIConfig')).toBe(true);
   });
 
-  it('keeps workloads off 1.14 control planes only when the rack file says so', () => {
+  it('taints 1.14 control planes only if the rack file disables scheduling on them', () => {
     const node = (scheduleOnControlPlanes: boolean) =>
       render('controlplane', exampleSpec({ talos: 'v1.14.0', cluster: { scheduleOnControlPlanes } })).get(
         'KubeNodeConfig',

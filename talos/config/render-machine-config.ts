@@ -11,9 +11,9 @@ import { patchLayersOf } from './patches/config-patches.ts';
 import { renderConfigText } from './render-config-text.ts';
 
 /**
- * The config of one machine as YAML, for the contract of the rack file's Talos: what Talos' own generator writes for
- * it, what the rack file says, and its patches. It holds secrets. The same request always gives the same text. Faults
- * `talos/contract-unknown`, `talos/disk-not-nameable`, `talos/patch-refused`.
+ * Renders one machine's config as YAML for the rack file's Talos version: the Talos generator's defaults, the rack
+ * file's settings, and its patches. The result is deterministic and contains secrets. Throws `talos/contract-unknown`,
+ * `talos/disk-not-nameable` and `talos/patch-refused`.
  */
 export function renderMachineConfig(request: MachineConfigRequest): string {
   const { spec, machine } = request;
@@ -23,15 +23,15 @@ export function renderMachineConfig(request: MachineConfigRequest): string {
   return isPatched ? applyPatches(config, layers, contractOf(spec.talos.version)) : config;
 }
 
-/** The same without the patches of the rack file. */
+/** Like `renderMachineConfig`, without the rack file's patches. */
 export const renderUnpatchedConfig = (request: MachineConfigRequest): string =>
   renderConfigText(machineConfigDocuments(request));
 
-/** 1.11 wrote one document, 1.12 and 1.13 have the network beside it, 1.14 nearly everything. */
+/** Talos 1.11 uses one document, 1.12 and 1.13 split out the network, and 1.14 splits out nearly everything. */
 function machineConfigDocuments(request: MachineConfigRequest): PlainDocument[] {
   const { form: contract = contractOf(request.spec.talos.version) } = request;
   const main = mainDocument(contract, request);
-  // What a newer Talos needs stands beside it.
+  // A 1.11-style config on an upgraded machine still needs the probe, as a separate document.
   if (!hasSince(contract, 'v1.12')) return [main, ...ownProbe(request.spec, request.machine)];
   if (!hasSince(contract, 'v1.14')) return [main, ...networkDocuments(contract, request)];
   return [

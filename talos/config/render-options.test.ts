@@ -11,7 +11,7 @@ import { renderMachineConfig } from './render-machine-config.ts';
 type Variation = NonNullable<Parameters<typeof exampleSpec>[0]>;
 type Tree = Readonly<Record<string, unknown>>;
 
-/** The documents of a rendered config by kind and name; the main one is `main`. */
+/** Indexes the documents of a rendered config by kind and name. The main document is `main`. */
 function render(role: 'controlplane' | 'worker', variation: Variation, secrets: Tree = {}): Map<string, Tree> {
   const request = exampleRequest(role, exampleSpec(variation));
   const text = renderMachineConfig({ ...request, secrets: { ...request.secrets, ...secrets } });
@@ -31,8 +31,8 @@ const network = {
   links: [{ name: 'enp3s0', dhcp: true, mtu: 1400 }],
 };
 
-describe('the network of a machine', () => {
-  it('puts the address and the shared one on the VLAN of the bond, with documents since 1.12', () => {
+describe('machine network', () => {
+  it("puts the address and the VIP on the bond's VLAN, as documents since 1.12", () => {
     const documents = render('controlplane', { network: { gateway: '10.0.0.1' }, machine: { network } });
     expect(documents.get('BondConfig bond0')).toMatchObject({
       links: ['enp1s0', 'enp2s0'],
@@ -61,7 +61,7 @@ describe('the network of a machine', () => {
     expect(documents.has('LinkConfig enp1s0')).toBe(false);
   });
 
-  it('says the same in one section for 1.11', () => {
+  it('renders the same settings in one section for 1.11', () => {
     const talos = 'v1.11.6';
     const main = render('controlplane', { talos, network: { gateway: '10.0.0.1' }, machine: { network } }).get('main');
     expect(main).toHaveProperty('machine.network.interfaces', [
@@ -91,7 +91,7 @@ describe('the network of a machine', () => {
     ]);
   });
 
-  it('leaves the address and the default route to DHCP where the rack file says so', () => {
+  it('gets the address and default route from DHCP if requested', () => {
     const documents = render('worker', { network: { gateway: '10.0.0.1' }, machine: { network: { dhcp: true } } });
     expect(documents.get('LinkConfig enp1s0')).toEqual({
       apiVersion: 'v1alpha1',
@@ -102,7 +102,7 @@ describe('the network of a machine', () => {
     expect(documents.has('DHCPv4Config enp1s0')).toBe(true);
   });
 
-  it('names a VLAN so that the kernel has room for it', () => {
+  it('keeps a VLAN name within the kernel limit', () => {
     const request = exampleRequest('worker', exampleSpec({ machine: { network: { vlan: 4000 } } }));
     const text = renderMachineConfig({ ...request, link: 'enp193s0f1np1' });
     expect(text).toContain('name: vlan4000\n');
@@ -110,12 +110,12 @@ describe('the network of a machine', () => {
   });
 });
 
-describe('options of the rack file in the config', () => {
+describe('rack file options', () => {
   const registries = {
     mirrors: { 'docker.io': { endpoints: ['http://10.0.0.2:5000'], fallback: false, overridePath: true } },
   };
 
-  it('asks mirrors first, or only them', () => {
+  it('configures registry mirrors with or without fallback', () => {
     expect(render('worker', { rack: { registries } }).get('RegistryMirrorConfig docker.io')).toMatchObject({
       endpoints: [{ url: 'http://10.0.0.2:5000', overridePath: true }],
       skipFallback: true,
@@ -126,7 +126,7 @@ describe('options of the rack file in the config', () => {
     );
   });
 
-  it('makes the failure domain labels of the node, beside those of its role', () => {
+  it('adds failure domain labels alongside the role labels', () => {
     const machine = { failureDomain: { rack: 'a1', pdu: 'p2' } };
     const labels = { 'topology.kubernetes.io/zone': 'a1', 'rackwright.dev/pdu': 'p2' };
     expect(render('worker', { machine }).get('main')).toHaveProperty('machine.nodeLabels', labels);
@@ -139,7 +139,7 @@ describe('options of the rack file in the config', () => {
     expect(newest).toHaveProperty('labels', labels);
   });
 
-  it('takes the installer of the schematic, whose id it computes', () => {
+  it('uses the installer of the computed schematic ID', () => {
     const customization = { systemExtensions: { officialExtensions: ['siderolabs/drbd'] } };
     const id = schematicId({ customization });
     const talos = (more: object) => ({ version: 'v1.13.9', ...more });
@@ -158,7 +158,7 @@ describe('options of the rack file in the config', () => {
     );
   });
 
-  it('takes the installer without extensions from the factory since Talos 1.14, which has no other', () => {
+  it('uses the Image Factory installer without extensions since Talos 1.14, which has no other', () => {
     const imageWith = (more: object) =>
       render('worker', { rack: { talos: { version: 'v1.14.5', ...more } } }).get('UnattendedInstallConfig')?.[
         'installer'
@@ -171,21 +171,21 @@ describe('options of the rack file in the config', () => {
     expect(imageWith({ installer: 'registry.lab/installer' })).toEqual({ image: 'registry.lab/installer:v1.14.5' });
   });
 
-  it('looks for node addresses and etcd members only where the rack file says', () => {
+  it('restricts node and etcd addresses to the configured subnets', () => {
     const cluster = { kubeletSubnets: ['10.0.0.0/25'], etcdSubnets: ['10.0.0.0/26'] };
     const main = render('controlplane', { cluster }).get('main');
     expect(main).toHaveProperty('machine.kubelet.nodeIP.validSubnets', ['10.0.0.0/25', '!10.0.0.10/32']);
     expect(main).toHaveProperty('cluster.etcd.subnet', '10.0.0.0/26');
   });
 
-  it('gives a machine without a gateway a probe: Talos would never call it ready, and never trust an upgrade of it', () => {
+  it('adds a probe if there is no gateway, so that Talos reports ready and keeps upgrades', () => {
     const probe = { name: 'own-api', endpoint: '10.0.0.11:50000' };
     expect(render('controlplane', {}).get('TCPProbeConfig own-api')).toMatchObject(probe);
     expect(render('controlplane', { talos: 'v1.12.0' }).has('TCPProbeConfig own-api')).toBe(false);
     expect(render('controlplane', { network: { gateway: '10.0.0.1' } }).has('TCPProbeConfig own-api')).toBe(false);
   });
 
-  it('never lists where etcd listens: it has to be heard on the shared address, too', () => {
+  it('never restricts the etcd listen addresses, so that etcd listens on the VIP', () => {
     const rows: [Variation, string][] = [
       [{}, '10.0.0.0/24'],
       [{ cluster: { etcdSubnets: ['10.9.0.0/24', '10.0.0.0/25'] } }, '10.0.0.0/25'],
@@ -197,7 +197,7 @@ describe('options of the rack file in the config', () => {
     }
   });
 
-  it('gives a cluster with an AES-CBC secret that one, under the name that older releases gave it', () => {
+  it('keeps an AES-CBC secret under the key name that older versions used', () => {
     const secrets = { secretboxEncryptionSecret: undefined, aescbcEncryptionSecret: 'aescbc-secret=' };
     const main = render('controlplane', {}, secrets).get('main') as { cluster: Tree };
     expect(main.cluster['aescbcEncryptionSecret']).toBe('aescbc-secret=');
@@ -213,7 +213,7 @@ describe('options of the rack file in the config', () => {
     );
   });
 
-  it('applies patches of all, then of the role, of the class, and of the machine', () => {
+  it('applies patches in the order all, role, class, machine', () => {
     const sysctl = (value: string) => [{ inline: `machine: {sysctls: {last: "${value}", of-${value}: "1"}}` }];
     const rack = {
       patches: { all: sysctl('all'), worker: sysctl('worker'), controlplane: sysctl('controlplane') },
@@ -234,7 +234,7 @@ describe('options of the rack file in the config', () => {
     expect(render('worker', { rack }).get('main')).toHaveProperty('machine.sysctls.last', 'worker');
   });
 
-  it.each(talosContracts)('makes nothing for %s that our own checks would refuse', (contract) => {
+  it.each(talosContracts)('renders a config for %s that passes validation', (contract) => {
     const rack = { registries, patches: { all: [{ inline: 'machine: {sysctls: {a: "1"}}' }] } };
     const machine = { network, failureDomain: { rack: 'a1' }, storage: [{ serial: 'DATA' }] };
     for (const role of ['controlplane', 'worker'] as const) {
@@ -245,7 +245,7 @@ describe('options of the rack file in the config', () => {
     }
   });
 
-  it('never has a storage disk in it', () => {
+  it('never mentions a storage disk', () => {
     for (const contract of talosContracts) {
       const machine = { storage: [{ serial: 'DATA-DISK' }] };
       expect(

@@ -8,11 +8,11 @@ import { isSecretField, mayCarrySecret } from './secret-fields.ts';
 /** One value of a config. */
 export interface ConfigValue {
   readonly text: string;
-  /** Nobody may see it: it is a secret, may hold one, or nobody knows what it is. */
+  /** Must not be shown: it is a secret, may contain one, or is an unknown field. */
   readonly isSecret: boolean;
 }
 
-/** Every value of a document by its path, judged by the types of this minor. */
+/** Flattens a document into values by path, classifying secrets by the schema of this Talos minor. */
 export function configValues({ kind, root }: ConfigDocument, minor: TalosContract): ReadonlyMap<string, ConfigValue> {
   const values = new Map<string, ConfigValue>();
   const walk = (node: Node | null, shape: Shape | undefined, path: string, isSecret: boolean): void => {
@@ -42,7 +42,7 @@ export function configValues({ kind, root }: ConfigDocument, minor: TalosContrac
   return values;
 }
 
-/** What of a document of an unknown kind is shown as it is. */
+/** The only keys that are shown in clear for a document of an unknown kind. */
 const identifying = new Set(['apiVersion', 'kind', 'name']);
 const text: Shape = { kind: 'scalar', of: 'string', isOptional: false, isReplaced: false };
 

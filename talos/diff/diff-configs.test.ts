@@ -11,7 +11,7 @@ import { isSecretField, secretFields } from './secret-fields.ts';
 const options = { minor: 'v1.13' as TalosContract, random: trueRandom };
 const diff = (before: string, after: string) => diffConfigs(before, after, options);
 
-/** The way to a secret: keys, with `[]` for an item of a list and `*` for any key, and what has to be there. */
+/** The path to a secret field (`[]` for a list item, `*` for any key) and the shape of its value. */
 interface SecretPath {
   readonly minor: TalosContract;
   readonly kind: string;
@@ -41,7 +41,7 @@ const secretPaths = talosContracts.flatMap((minor) =>
   ['', ...documentKinds(minor)].flatMap((kind) => secretPathsOf(minor, kind)),
 );
 
-/** A value with this text somewhere inside of it, in the form that the field has. */
+/** Builds a value of the field's shape that contains this text. */
 function planted(shape: Shape, canary: string): unknown {
   if (shape.kind === 'list') return ['x', planted(shape.item, canary)];
   if (shape.kind === 'scalar' && shape.of !== 'any') return canary;
@@ -58,7 +58,7 @@ function documentWith({ kind, path, shape }: SecretPath, canary: string): string
 }
 
 describe('diffConfigs', () => {
-  it('says what is new, gone and different, by document and path', () => {
+  it('reports added, removed and changed values by document and path', () => {
     const before =
       'machine:\n  type: worker\n  certSANs: [a, b]\n---\napiVersion: v1alpha1\nkind: KmsgLogConfig\nname: old\n';
     const after =
@@ -75,11 +75,11 @@ describe('diffConfigs', () => {
     ]);
   });
 
-  it('finds nothing between two ways of writing the same', () => {
+  it('ignores differences in formatting', () => {
     expect(diff('machine: {type: "worker", token: null}', 'machine:\n  type: worker # a comment\n')).toEqual([]);
   });
 
-  it('shows that a secret changed, and equal secrets as equal, without showing one', () => {
+  it('shows that a secret changed, and which secrets are equal, without revealing them', () => {
     const config = (one: string, other: string) => `machine: {token: ${one}}\ncluster: {token: ${other}}\n`;
     const [first, second] = diff(config('aaa', 'bbb'), config('bbb', 'ccc'));
     expect(first?.before).toMatch(/^\(secret [0-9a-f]{8}\)$/);
@@ -88,7 +88,7 @@ describe('diffConfigs', () => {
     expect(diff(config('aaa', 'x'), config('bbb', 'x'))[0]?.before).not.toBe(first?.before);
   });
 
-  it('shows no value of a kind that is not known', () => {
+  it('hides the values of an unknown kind', () => {
     const config = (value: string) =>
       `apiVersion: v1alpha1\nkind: FutureConfig\nname: one\ndeep: {items: [${value}]}\n`;
     const changes = diff(config('canary-1'), config('canary-2'));
@@ -96,7 +96,7 @@ describe('diffConfigs', () => {
     expect(JSON.stringify(changes)).not.toContain('canary');
   });
 
-  it('hides the arguments of programs and of the kernel, which may hold anything', () => {
+  it('hides program and kernel arguments, which may contain secrets', () => {
     const after = `machine:
   kubelet: {extraArgs: {a: canary}, extraConfig: {staticPodURLHeader: {Authorization: [canary]}}}
   sysctls: {a.b: canary}
@@ -115,18 +115,18 @@ cluster:
     expect(JSON.stringify(changes)).not.toContain('canary');
   });
 
-  it('hides URLs that may carry a password, wherever they are', () => {
+  it('hides URLs that may contain a password, in any field', () => {
     const config = (url: string) => `machine:\n  install: {image: "${url}"}\n`;
     expect(diff(config('http://h'), config('http://u:canary@h'))[0]?.after).toMatch(/^\(secret/);
     expect(diff(config('http://h'), config('http://h/x?token=canary'))[0]?.after).toMatch(/^\(secret/);
   });
 
-  it('knows a way to every field of the table of secrets', () => {
+  it('finds a path to every field in the table of secrets', () => {
     const reached = new Set(secretPaths.map(({ type }) => type));
     expect(secretFields.map(([type, key]) => `${type} ${key}`).filter((field) => !reached.has(field))).toEqual([]);
   });
 
-  it('never shows a canary from any secret path of any kind of any minor', () => {
+  it('never reveals a canary from any secret path of any kind in any minor', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...secretPaths),
@@ -149,7 +149,7 @@ cluster:
     );
   });
 
-  it('quotes nothing of a text that is no config', () => {
+  it('does not quote an unparsable config', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         try {

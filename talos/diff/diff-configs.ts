@@ -6,22 +6,22 @@ import { type TalosContract } from '../document/talos-contract.ts';
 import { type ConfigValue, configValues } from './config-values.ts';
 import { configUnreadable } from './diff-faults.ts';
 
-/** One value that is not the same in two configs. A secret shows as `(secret 1a2b3c4d)`. */
+/** A value that differs between two configs. A secret is shown as `(secret 1a2b3c4d)`. */
 export interface ConfigChange {
   /** `main`, or kind and name. */
   readonly document: string;
-  /** Keys with dots, items in brackets. */
+  /** Dotted keys, with list indexes in brackets. */
   readonly path: string;
-  /** Absent when the value is new. */
+  /** Absent if the value was added. */
   readonly before?: string;
-  /** Absent when the value is gone. */
+  /** Absent if the value was removed. */
   readonly after?: string;
 }
 
 /**
- * What differs between two configs of a minor, document by document, in the order of the first. Secrets, and all values
- * of kinds that are not known, show as fingerprints with a key of this one call: equal within one diff when they are
- * equal, and of no use for guessing. Fault `talos/config-unreadable`.
+ * Diffs two configs document by document, in the order of the first. Secrets and all values of unknown kinds are shown
+ * as HMAC fingerprints with a per-call key, so equal values match within one diff but cannot be guessed. Throws
+ * `talos/config-unreadable`.
  */
 export function diffConfigs(
   before: string,
@@ -50,10 +50,10 @@ export function diffConfigs(
   });
 }
 
-/** By what makes a document the same one. */
+/** Keyed by document identity. */
 type Documents = ReadonlyMap<string, { readonly title: string; readonly values: ReadonlyMap<string, ConfigValue> }>;
 
-/** Every value of every document. Fault `talos/config-unreadable`. */
+/** Flattens every document of a config. Throws `talos/config-unreadable`. */
 export function readValues(text: string, minor: TalosContract): Documents {
   const { documents, problems } = parseDocuments(text);
   if (problems.length > 0) throw configUnreadable({ problems });

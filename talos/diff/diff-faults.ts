@@ -1,12 +1,12 @@
 import { defineFault } from '../../core/fault.ts';
 import type { ConfigProblem } from '../document/config-document.ts';
 
-/** A text that is no config at all; quotes nothing of it. */
+/** The text cannot be parsed as a config. The fault never quotes it. */
 export const configUnreadable = defineFault<{ problems: readonly ConfigProblem[] }>('talos/config-unreadable', {
   kind: 'operator',
   exitCode: 4,
   title: ({ problems }) =>
-    `A Talos config cannot be read: ${problems.map(({ document, line, message }) => `${document}${line === undefined ? '' : ` (line ${line})`} ${message}`).join('; ')}`,
-  state: () => 'Nothing was compared, and nothing was changed.',
-  remedy: () => 'Mend the config at the places that are named.',
+    `Cannot parse the machine config: ${problems.map(({ document, line, message }) => `${document}${line === undefined ? '' : ` (line ${line})`} ${message}`).join('; ')}`,
+  state: () => 'Nothing was compared or changed.',
+  remedy: () => 'Fix the listed errors in the config.',
 });

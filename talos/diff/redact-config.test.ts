@@ -5,7 +5,7 @@ import { fakeSecrets } from '../testing/fake-secrets.ts';
 import { redactorFor } from './redact-config.ts';
 
 describe('redactorFor', () => {
-  it('takes every secret of a machine config out of a text that quotes all of it', () => {
+  it('redacts every secret from a text that quotes the whole config', () => {
     const config = renderMachineConfig(exampleRequest('controlplane'));
     const quoted = redactorFor(config)(`error in: ${config}`);
     const keys = [fakeSecrets.osCa, fakeSecrets.etcdCa, fakeSecrets.kubernetesCa, fakeSecrets.aggregatorCa];
@@ -25,7 +25,7 @@ describe('redactorFor', () => {
     expect(quoted).toContain('hostname: node-1');
   });
 
-  it('knows the secrets of every document, also those that are part of a URL', () => {
+  it('redacts the secrets of every document, including those inside URLs', () => {
     const config = [
       'kind: WireguardConfig\nprivateKey: CANARY-1=\npeers:\n  - publicKey: public=\n    presharedKey: CANARY-2=\n',
       'kind: VolumeConfig\nencryption:\n  keys:\n    - slot: 0\n      static:\n        passphrase: CANARY-3\n',
@@ -40,7 +40,7 @@ describe('redactorFor', () => {
     }
   });
 
-  it('hides what an operator may have put a secret into: variables, arguments, files', () => {
+  it('redacts variables, arguments and files, which may contain secrets', () => {
     const config = [
       'apiVersion: v1alpha1\nkind: EnvironmentConfig\nvariables:\n  TOKEN_OF_OTHERS: CANARY-variable\n  DEBUG: "1"\n',
       'apiVersion: v1alpha1\nkind: ExtensionServiceConfig\nname: x\nconfigFiles:\n  - content: "pw=CANARY-content"\n    mountPath: /etc/x\n',
@@ -53,7 +53,7 @@ describe('redactorFor', () => {
     }
   });
 
-  it('hides what Talos 1.15 keeps secrets in: kubeconfigs, files of volumes, what machines start with', () => {
+  it('redacts the kubeconfigs, volume files and cloud-init data of Talos 1.15', () => {
     const config = [
       'apiVersion: v1alpha1\nkind: KubeAuthorizerConfig\nname: w\ntype: Webhook\nkubeconfig: "token: CANARY-1"\n',
       'apiVersion: v1alpha1\nkind: InlineDataVolumeConfig\nname: v\nfiles:\n  a: {contents: CANARY-contents}\n',
@@ -64,7 +64,7 @@ describe('redactorFor', () => {
     expect(redacted).toContain('type: Webhook');
   });
 
-  it('leaves a text as it is when there is nothing to hide, and survives what is no YAML', () => {
+  it('leaves a text without secrets unchanged, and tolerates invalid YAML', () => {
     expect(redactorFor('')('text')).toBe('text');
     expect(redactorFor('a: [b')('text')).toBe('text');
   });

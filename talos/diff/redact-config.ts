@@ -4,17 +4,17 @@ import { parseDocuments } from '../document/parse-documents.ts';
 import { talosContracts } from '../document/talos-contract.ts';
 import { configValues } from './config-values.ts';
 
-/** Keys of a machine config whose values nobody may see in a message, in all documents of Talos 1.11 to 1.15. */
+/** Keys whose values must never appear in a message, across all documents of Talos 1.11 to 1.15. */
 const secretKeys =
   /^(auth|key|kubeconfig|passphrase|secret|token|userData|.*(Secret|Token|[pP]assword|[pP]rivateKey|[pP]resharedKey))$/;
 const replacement = '(secret)';
-/** So many characters of a secret in a row are taken out: whoever quotes may cut, indent or escape what they quote. */
+/** Any run of this many characters from a secret is redacted, since a quote may be truncated, indented or escaped. */
 const pieceLength = 12;
 
 /**
- * A function that takes the secrets of this machine config out of any text, such as an error that quotes a line of it:
- * what stands under a key that says so, in whatever document, and of documents that we know everything that a diff would
- * not show. Nothing is looked for before there is a text.
+ * Returns a function that redacts this config's secrets from any text, such as an error that quotes a line of it. It
+ * covers values under secret-looking keys in any document, and everything that a diff would hide in known documents.
+ * The config is scanned lazily, on the first non-empty text.
  */
 export function redactorFor(config: string): (text: string) => string {
   let redact: ((text: string) => string) | undefined;
@@ -41,16 +41,19 @@ function namedSecrets(config: string): ReadonlySet<string> {
       },
     });
   }
-  // The join token of SideroLink is inside of a URL.
+  // The SideroLink join token is embedded in a URL.
   for (const [, token] of config.matchAll(/\bjointoken=([^\s&"']+)/g)) if (token !== undefined) secrets.add(token);
   return secrets;
 }
 
-/** Arguments, variables, files and the like, in which an operator may have put a secret. Short ones are words that anybody uses. */
+/**
+ * Collects values that may contain secrets, such as arguments, variables and files. Short ones end up unredacted, since
+ * they are common words.
+ */
 function hiddenValues(config: string): string[] {
   return parseDocuments(config).documents.flatMap((document) => {
     const minors = talosContracts.filter((minor) => documentShape(minor, document.kind) !== undefined);
-    // A field that one minor shows is only too new for another one.
+    // A field that is hidden in only some minors is just unknown to those, not secret.
     const [first, ...others] = minors.map((minor) => configValues(document, minor));
     return [...(first ?? [])].flatMap(([path, { text, isSecret }]) =>
       isSecret && others.every((values) => values.get(path)?.isSecret !== false) ? [text] : [],

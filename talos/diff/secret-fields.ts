@@ -1,7 +1,7 @@
-/** Fields whose value, with everything below it, nobody may see: what Talos itself takes out (Redact), by its types. */
+/** Fields that Talos itself redacts (its Redact methods), by Go type. Everything below them is hidden too. */
 const declared: Readonly<Record<string, readonly string[]>> = {
   'block.EncryptionKeyStatic': ['passphrase'],
-  // Files of which Talos says that they may be secret.
+  // Talos documents these files as possibly secret.
   'block.InlineDataVolumeConfigV1Alpha1': ['files'],
   'cluster.DiscoveryIdentityConfigV1Alpha1': ['clusterSecret'],
   'cri.RegistryAuthConfigV1Alpha1': ['password', 'auth', 'identityToken'],
@@ -15,7 +15,7 @@ const declared: Readonly<Record<string, readonly string[]>> = {
   'network.HCloudVIPConfigV1Alpha1': ['apiToken'],
   'network.WireguardConfigV1Alpha1': ['privateKey'],
   'network.WireguardPeer': ['presharedKey'],
-  // The URL carries the token by which a machine joins.
+  // The URL contains the join token.
   'siderolink.ConfigV1Alpha1': ['uniqueToken', 'apiUrl'],
   'v1alpha1.ClusterConfig': ['secret', 'token', 'aescbcEncryptionSecret', 'secretboxEncryptionSecret'],
   'v1alpha1.DeviceWireguardConfig': ['privateKey'],
@@ -28,10 +28,7 @@ const declared: Readonly<Record<string, readonly string[]>> = {
   'x509.PEMEncodedKey': ['key'],
 };
 
-/**
- * Fields that hold whatever an operator writes, such as arguments of programs and of the kernel; passwords and tokens of
- * others are kept there.
- */
+/** Free-form fields, such as program and kernel arguments, where operators put third-party passwords and tokens. */
 const possible: Readonly<Record<string, readonly string[]>> = {
   'container.ContainerConfigV1Alpha1': ['args', 'environment'],
   'cri.CRICustomizationConfigV1Alpha1': ['content'],
@@ -68,7 +65,7 @@ const possible: Readonly<Record<string, readonly string[]>> = {
   'v1alpha1.SchedulerConfig': ['env', 'extraArgs'],
 };
 
-/** Every field of the table above: type and key. */
+/** Every field of both tables, as type and key. */
 export const secretFields: readonly (readonly [type: string, key: string])[] = [declared, possible].flatMap((table) =>
   Object.entries(table).flatMap(([type, keys]) => keys.map((key) => [type, key] as const)),
 );
@@ -77,5 +74,5 @@ const known = new Set(secretFields.map(([type, key]) => `${type} ${key}`));
 
 export const isSecretField = (type: string, key: string): boolean => known.has(`${type} ${key}`);
 
-/** A URL with a user or a query may carry a password or a token, wherever it is written. */
+/** A URL with userinfo or a query may contain a password or token, whatever field it is in. */
 export const mayCarrySecret = (text: string): boolean => /:\/\/\S*[@?]/.test(text);

@@ -7,13 +7,13 @@ import { networkKinds } from './network-kinds.ts';
 import { nodeKinds } from './node-kinds.ts';
 import { storageKinds } from './storage-kinds.ts';
 
-/** The kinds of documents that we make: from which Talos on each exists, and what may stand in it. */
+/** The document kinds that Rackwright can generate, each with its schema and minimum Talos version. */
 export const documentKinds = { ...networkKinds, ...storageKinds, ...nodeKinds, ...kubernetesKinds };
 
 export type DocumentKindName = keyof typeof documentKinds;
 export type DocumentFields<Name extends DocumentKindName> = z.input<(typeof documentKinds)[Name]['schema']>;
 
-/** One document of a machine config as plain values. The main one has no kind; kinds that we do not know are as welcome. */
+/** One config document as plain values. The main document has no kind, and unknown kinds are allowed. */
 export type PlainDocument = Readonly<Record<string, unknown>>;
 
 const tooNew = defineFault<{ kind: string; contract: TalosContract; what: readonly string[] }>(
@@ -21,23 +21,23 @@ const tooNew = defineFault<{ kind: string; contract: TalosContract; what: readon
   {
     kind: 'operator',
     exitCode: 4,
-    title: ({ kind, contract, what }) => `${kind} cannot be in a config for Talos ${contract}: ${what.join(', ')}`,
-    state: () => 'No config was made, and nothing was sent to any machine.',
-    remedy: () => 'Leave it out, or use a Talos release that has it.',
+    title: ({ kind, contract, what }) => `${kind} is not supported by Talos ${contract}: ${what.join(', ')}`,
+    state: () => 'No machine config was generated or applied.',
+    remedy: () => 'Remove the setting, or use a Talos version that supports it.',
   },
 );
 
 const malformed = defineFault<{ kind: string; problems: readonly string[] }>('talos/document-malformed', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ kind, problems }) => `${kind} cannot be made: ${problems.join('; ')}`,
-  state: () => 'No config was made, and nothing was sent to any machine.',
-  remedy: () => 'Correct what the message names.',
+  title: ({ kind, problems }) => `Cannot generate ${kind}: ${problems.join('; ')}`,
+  state: () => 'No machine config was generated or applied.',
+  remedy: () => 'Fix the listed fields.',
 });
 
 /**
- * A document of this kind for machines of this contract. Faults `talos/document-too-new`, when the kind or one of the
- * fields came later than the contract, and `talos/document-malformed`.
+ * Builds a document for a contract. Throws `talos/document-too-new` if the kind or a field is newer than the contract,
+ * and `talos/document-malformed` if the fields do not match the schema.
  */
 export function configDocument<Name extends DocumentKindName>(
   contract: TalosContract,
@@ -55,16 +55,16 @@ export function configDocument<Name extends DocumentKindName>(
   return { apiVersion: 'v1alpha1', kind, ...fields };
 }
 
-/** What of this document a Talos of this contract does not know: each with the contract that it came with. */
+/** Lists the parts of a document that are too new for the contract, each with the version that it requires. */
 function newerThan(contract: TalosContract, kind: DocumentKindName, fields: object): string[] {
   const { since, fieldsSince }: DocumentKind = documentKinds[kind];
-  if (!hasSince(contract, since)) return [`the kind came with ${since}`];
+  if (!hasSince(contract, since)) return [`the kind requires ${since}`];
   return Object.entries(fieldsSince)
     .filter(([path, fieldSince]) => !hasSince(contract, fieldSince) && holds(fields, path))
-    .map(([path, fieldSince]) => `${path} came with ${fieldSince}`);
+    .map(([path, fieldSince]) => `${path} requires ${fieldSince}`);
 }
 
-/** Whether there is something at the path; lists on the way are looked through. */
+/** Whether a value exists at the path, in any item of the lists along it. */
 function holds(node: unknown, path: string): boolean {
   if (Array.isArray(node)) return node.some((item) => holds(item, path));
   const [, key = '', rest] = /^([^.=]+)(?:[.=](.+))?$/.exec(path) ?? [];

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import type { TalosContract } from '../document/talos-contract.ts';
 
-/** A kind of config document: from which Talos on it exists, and what may stand in it. */
+/** A config document kind: its minimum Talos version and its schema. */
 export interface DocumentKind<Shape extends z.core.$ZodLooseShape = z.core.$ZodLooseShape> {
   readonly since: TalosContract;
   readonly schema: z.ZodObject<Shape, z.core.$strict>;
   /**
-   * Fields that came later than their kind, by path; lists on the way are left out of it. `a.b=c` is one value of the
-   * field, for values that came later than the field.
+   * Minimum versions of fields that were added after their kind, by path without list indexes. `a.b=c` stands for a
+   * value that was added after its field.
    */
   readonly fieldsSince: Readonly<Record<string, TalosContract>>;
 }
@@ -28,6 +28,6 @@ export const duration = z.string().regex(/^[-+]?(\d+(\.\d*)?(ns|us|µs|ms|s|m|h)
 export const size = z.string();
 /** An expression in the Common Expression Language. */
 export const match = z.strictObject({ match: z.string() });
-/** What belongs to Kubernetes or to another program, and is passed on as it is. */
+/** Configuration for Kubernetes or another program, passed through unchanged. */
 export const foreign = z.record(z.string(), z.unknown());
 export const textMap = z.record(z.string(), z.string());

@@ -3,7 +3,7 @@ import { flag, foreign, kind, text, textMap, texts, whole } from './document-kin
 
 /** PEM. */
 const issuingCA = z.strictObject({ cert: text, key: text });
-/** One value, or several for an argument that may be repeated. */
+/** One value, or a list for a repeatable argument. */
 const extraArgs = z.record(z.string(), z.union([text, texts])).optional();
 const component = {
   image: text,
@@ -12,7 +12,7 @@ const component = {
   resources: foreign.optional(),
 };
 
-/** Kubernetes and etcd, which before 1.14 are the `cluster` section and `machine.kubelet` of the main document. */
+/** Kubernetes and etcd kinds. Before 1.14 these are `cluster` and `machine.kubelet` in the main document. */
 export const kubernetesKinds = {
   KubeClusterConfig: kind('v1.14', { clusterName: text, endpoint: text }),
   KubeNetworkConfig: kind('v1.14', {
@@ -43,7 +43,7 @@ export const kubernetesKinds = {
     { port: whole, tlsServerName: text.optional(), readinessCheck: flag.optional() },
     { readinessCheck: 'v1.15' },
   ),
-  /** A worker has no issuing authority, but accepts its certificates. */
+  /** A worker has no issuing CA, only accepted ones. */
   KubeAPIServerCAConfig: kind('v1.14', { issuingCA: issuingCA.optional(), acceptedCAs: texts.optional() }),
   KubeAggregatorCAConfig: kind('v1.14', { issuingCA: issuingCA.optional(), acceptedCAs: texts.optional() }),
   KubeServiceAccountConfig: kind('v1.14', {

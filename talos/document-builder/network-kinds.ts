@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { duration, flag, kind, match, text, texts, whole } from './document-kind.ts';
 
 const route = z.strictObject({
-  /** Left out for the default route. */
+  /** Omitted for the default route. */
   destination: text.optional(),
   gateway: text.optional(),
   source: text.optional(),
@@ -11,7 +11,7 @@ const route = z.strictObject({
   table: text.optional(),
 });
 
-/** What every kind of link has. */
+/** Fields common to all link kinds. */
 const link = {
   name: text,
   up: flag.optional(),
@@ -145,7 +145,7 @@ export const networkKinds = {
   ),
   DHCPv4Config: kind('v1.12', { ...dhcp, ignoreRoutes: flag.optional() }, { ignoreRoutes: 'v1.14' }),
   DHCPv6Config: kind('v1.12', dhcp),
-  /** Named after the shared address. */
+  /** `name` is the VIP. */
   Layer2VIPConfig: kind('v1.12', { name: text, link: text }),
   HCloudVIPConfig: kind('v1.12', { name: text, link: text, apiToken: text }),
   BlackholeRouteConfig: kind('v1.13', { name: text, metric: whole.optional() }),
@@ -197,7 +197,7 @@ export const networkKinds = {
     },
     { hostDNS: 'v1.14', 'nameservers.protocol': 'v1.14', 'nameservers.tlsServerName': 'v1.14' },
   ),
-  /** Named after the address. */
+  /** `name` is the IP address. */
   StaticHostConfig: kind('v1.12', { name: text, hostnames: texts }),
   TimeSyncConfig: kind(
     'v1.12',
@@ -220,7 +220,7 @@ export const networkKinds = {
     filters: z.strictObject({ endpoints: texts.optional(), excludeAdvertisedNetworks: texts.optional() }).optional(),
   }),
   KubeSpanEndpointsConfig: kind('v1.11', { extraAnnouncedEndpoints: texts }),
-  /** The firewall's answer to what no rule names. */
+  /** The firewall action for traffic that matches no rule. */
   NetworkDefaultActionConfig: kind('v1.11', { ingress: z.enum(['accept', 'block']) }),
   NetworkRuleConfig: kind('v1.11', {
     name: text,

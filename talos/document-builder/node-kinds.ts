@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { duration, flag, foreign, kind, match, text, textMap, texts, whole } from './document-kind.ts';
 
-/** The system itself: installation, kernel, files, logs, trust, image registries, membership. */
+/** System kinds: install, kernel, files, logging, trust, image registries and discovery. */
 export const nodeKinds = {
   UnattendedInstallConfig: kind('v1.14', {
     reboot: flag.optional(),
@@ -12,7 +12,7 @@ export const nodeKinds = {
   SysctlConfig: kind('v1.14', { params: textMap }),
   SysfsConfig: kind('v1.14', { params: textMap }),
   UdevRulesConfig: kind('v1.14', { rules: texts }),
-  /** A file under /etc, which its name is relative to. */
+  /** A file under /etc; `name` is relative to that directory. */
   EtcFileConfig: kind('v1.14', { name: text, mode: whole.optional(), contents: text }),
   EnvironmentConfig: kind('v1.13', { variables: textMap }),
   WatchdogTimerConfig: kind('v1.11', { device: text, timeout: duration.optional() }),
@@ -31,7 +31,7 @@ export const nodeKinds = {
     configFiles: z.array(z.strictObject({ content: text, mountPath: text })).optional(),
     environment: texts.optional(),
   }),
-  /** PEM certificates that the machine trusts beside its own. */
+  /** PEM certificates to trust in addition to the default roots. */
   TrustedRootsConfig: kind('v1.11', { name: text, certificates: text }),
   ImageVerificationConfig: kind('v1.13', {
     rules: z.array(
@@ -44,7 +44,7 @@ export const nodeKinds = {
       }),
     ),
   }),
-  /** Named after the registry, such as `docker.io`, or `*`. */
+  /** `name` is the registry, such as `docker.io`, or `*`. */
   RegistryMirrorConfig: kind('v1.12', {
     name: text,
     endpoints: z.array(z.strictObject({ url: text, overridePath: flag.optional() })).optional(),
@@ -59,7 +59,7 @@ export const nodeKinds = {
   }),
   RegistryTLSConfig: kind('v1.12', {
     name: text,
-    /** PEM; Talos before 1.14 reads no key but in PKCS #8. */
+    /** PEM. Talos before 1.14 accepts only PKCS #8 keys. */
     clientIdentity: z.strictObject({ cert: text, key: text }).optional(),
     ca: text.optional(),
     insecureSkipVerify: flag.optional(),

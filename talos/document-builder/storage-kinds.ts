@@ -33,7 +33,7 @@ const encryption = z.strictObject({
 });
 const encryptionSince = { 'encryption.allowDiscards': 'v1.14', 'encryption.keys.tpm.options': 'v1.12' } as const;
 
-/** How often unused blocks are given back, and how often the filesystem is checked. */
+/** Schedule for filesystem trim or scrub. */
 const care = z.strictObject({ enabled: flag.optional(), interval: duration.optional() });
 const careSince = { trim: 'v1.14', scrub: 'v1.14' } as const;
 
@@ -41,9 +41,9 @@ const xfs = z.strictObject({ minAllocationGroupSize: size.optional() });
 const mount = { disableAccessTime: flag.optional(), secure: flag.optional() };
 const volumes = z.strictObject({ volumeSelector: match });
 
-/** Volumes, LVM, RAID, and the care of filesystems. */
+/** Volume, LVM, RAID and filesystem maintenance kinds. */
 export const storageKinds = {
-  /** A system volume: STATE, EPHEMERAL, IMAGECACHE, and from 1.14 on ETCD, CRI, KUBELET, LOG. */
+  /** A system volume: STATE, EPHEMERAL, IMAGECACHE and, since 1.14, ETCD, CRI, KUBELET and LOG. */
   VolumeConfig: kind(
     'v1.11',
     {
@@ -93,7 +93,7 @@ export const storageKinds = {
   ),
   /** A partition without a filesystem. */
   RawVolumeConfig: kind('v1.11', { name: text, provisioning, encryption: encryption.optional() }, encryptionSince),
-  /** A filesystem that somebody else made, at /var/mnt/NAME. */
+  /** An existing filesystem, mounted at /var/mnt/NAME. */
   ExistingVolumeConfig: kind(
     'v1.11',
     {
@@ -121,7 +121,7 @@ export const storageKinds = {
     provisioning: z.strictObject({
       volumeGroup: text,
       minSize: size.optional(),
-      /** With a unit, or a share of the group such as `100%`. */
+      /** A size with a unit, or a share of the volume group, such as `100%`. */
       maxSize: size.optional(),
     }),
   }),
@@ -129,7 +129,7 @@ export const storageKinds = {
   RAIDArrayConfig: kind('v1.14', {
     name: text,
     level: z.literal('raid1'),
-    /** Firmware can boot from `1.0`. */
+    /** Firmware can boot from an array with metadata `1.0`. */
     metadata: z.enum(['1.0', '1.2']).optional(),
     provisioning: volumes,
   }),

@@ -5,8 +5,8 @@ import type { Shape } from './field-shape.ts';
 import { hasSince, type TalosContract, talosContracts } from './talos-contract.ts';
 
 /**
- * What keeps Talos' loader from reading a document of this minor into its types: unknown keys, values of another form,
- * and kinds that came later. A kind that no known minor has is left alone: it may be newer than we are.
+ * Finds what would stop this Talos minor from decoding a document: unknown keys, mistyped values and unsupported kinds.
+ * A kind that no known minor has is accepted, because it may be newer than Rackwright.
  */
 export function checkFields(document: ConfigDocument, minor: TalosContract): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
@@ -25,8 +25,8 @@ export function checkFields(document: ConfigDocument, minor: TalosContract): Con
 
 const absence = (kind: string, since: TalosContract, minor: TalosContract): string =>
   hasSince(minor, since)
-    ? `${kind} is gone in Talos ${minor}`
-    : `${kind} came with Talos ${since}; this config is for ${minor}`;
+    ? `${kind} no longer exists in Talos ${minor}`
+    : `${kind} requires Talos ${since}; this config is for ${minor}`;
 
 interface Check {
   readonly minor: TalosContract;
@@ -59,7 +59,7 @@ function checkMapping(
   for (const { key: keyNode, value } of pairs) {
     const key = textOf(keyNode);
     const here = join(path, key);
-    if (seen.has(key)) check.refuse(here, keyNode, 'is there twice');
+    if (seen.has(key)) check.refuse(here, keyNode, 'is defined twice');
     seen.add(key);
     const field = shape.kind === 'table' ? shape.item : (fields?.get(key) ?? fields?.get('*'));
     if (field === undefined) check.refuse(here, keyNode, `is unknown to Talos ${check.minor}`);
@@ -70,12 +70,12 @@ function checkMapping(
 }
 
 const forms: Readonly<Record<string, { pattern: RegExp; must: string }>> = {
-  int: { pattern: /^[-+]?(\d[\d_]*|0b[01_]+|0o?[0-7_]+|0x[\da-fA-F_]+)$/, must: 'must be a whole number' },
+  int: { pattern: /^[-+]?(\d[\d_]*|0b[01_]+|0o?[0-7_]+|0x[\da-fA-F_]+)$/, must: 'must be an integer' },
   float: { pattern: /^[-+]?(\.\d+|\d+(\.\d*)?([eE][-+]?\d+)?|\.inf)$|^\.nan$/i, must: 'must be a number' },
   bool: { pattern: /^(true|false|y|n|yes|no|on|off)$/i, must: 'must be true or false' },
   duration: {
     pattern: /^[-+]?(\d+|(\d+(\.\d*)?(ns|us|µs|μs|ms|s|m|h))+)$/,
-    must: 'must be a time such as 30s or 1h30m',
+    must: 'must be a duration, such as 30s or 1h30m',
   },
 };
 
@@ -85,7 +85,7 @@ function checkScalar(node: Node | null, shape: Shape & { kind: 'scalar' }, path:
     return;
   }
   const form = shape.of === 'leaf' ? undefined : forms[shape.of];
-  // A number or a boolean in quotes is a text to Talos.
+  // Talos reads a quoted number or boolean as a string.
   const isQuoted = node.type !== 'PLAIN' && shape.of !== 'duration';
   if (form !== undefined && (isQuoted || !form.pattern.test(textOf(node)))) check.refuse(path, node, form.must);
 }

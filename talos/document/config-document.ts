@@ -1,41 +1,41 @@
 import { type Document, isMap, isScalar, type Node, type Pair, type YAMLMap } from 'yaml';
 
-/** One document of a config or a patch, as it was written: every scalar keeps its own text. */
+/** One document of a config or patch. Every scalar keeps its source text. */
 export interface ConfigDocument {
   /** Empty for the main document. */
   readonly kind: string;
   readonly apiVersion: string;
-  /** Empty for a kind of which there is only one. */
+  /** Empty for a singleton kind. */
   readonly name: string;
   readonly root: YAMLMap<Node, Node | null>;
   readonly source: Document;
   readonly lineOf: (node: Node | null | undefined) => number | undefined;
 }
 
-/** By one of these Talos takes a document without a kind for the main one. */
+/** Talos treats a document without a kind as the main document if it has one of these keys. */
 export const mainKeys: readonly string[] = ['machine', 'cluster', 'debug', 'persist'];
 
-/** Something wrong in a config: what, in which document, and where. */
+/** A problem in a config, with its document and location. */
 export interface ConfigProblem {
   /** `main`, or kind and name. */
   readonly document: string;
-  /** Keys with dots, items in brackets; empty for the whole document. */
+  /** Dotted keys, with list indexes in brackets. Empty for the whole document. */
   readonly path: string;
-  /** Counts from 1. */
+  /** 1-based. */
   readonly line?: number;
   readonly message: string;
 }
 
-/** What a document is called in a message. */
+/** Returns the name of a document for messages. */
 export function titleOf({ kind, name }: Pick<ConfigDocument, 'kind' | 'name'>): string {
   return kind === '' ? 'main' : name === '' ? kind : `${kind} ${name}`;
 }
 
-/** What makes two documents the same one. */
+/** Returns the key that identifies a document within a config. */
 export const identityOf = ({ apiVersion, kind, name }: ConfigDocument): string =>
   kind === '' ? '' : `${apiVersion}/${kind}/${name}`;
 
-/** Null, and nothing at all, both mean that there is no value. */
+/** Whether a node is missing or null. */
 export function isAbsent(node: unknown): boolean {
   if (node === undefined || node === null) return true;
   return isScalar(node) && node.type === 'PLAIN' && nulls.has(textOf(node));
@@ -43,10 +43,10 @@ export function isAbsent(node: unknown): boolean {
 
 const nulls = new Set(['', '~', 'null', 'Null', 'NULL']);
 
-/** The text of a scalar as it was written; empty for what is none. */
+/** Returns the source text of a scalar, or an empty string for any other node. */
 export const textOf = (node: unknown): string => (isScalar(node) ? String(node.value) : '');
 
-/** The value of a key; `undefined` when it is absent or null. */
+/** Returns the value of a key, or `undefined` if it is missing or null. */
 export function valueOf(map: YAMLMap, key: string): Node | undefined {
   const value = pairOf(map, key)?.value;
   return isAbsent(value) ? undefined : (value as Node);
@@ -57,7 +57,7 @@ export const pairOf = (map: YAMLMap, key: string): Pair | undefined =>
 
 export const keysOf = (map: YAMLMap): string[] => map.items.map(({ key }) => textOf(key));
 
-/** The node at this path of keys; `undefined` when something on the way is absent. */
+/** Returns the node at a path of keys, or `undefined` if any part of the path is missing. */
 export function nodeAt(map: YAMLMap, ...path: readonly string[]): Node | undefined {
   let node: Node | undefined = map;
   for (const key of path) node = isMap(node) ? valueOf(node, key) : undefined;
@@ -68,6 +68,6 @@ export const join = (path: string, key: string): string => (path === '' ? key : 
 
 export function cloneMap(map: YAMLMap): YAMLMap<Node, Node | null> {
   const copy: unknown = map.clone();
-  if (!isMap<Node, Node | null>(copy)) throw new Error('a copy of a mapping is none');
+  if (!isMap<Node, Node | null>(copy)) throw new Error('the clone of a mapping is not a mapping');
   return copy;
 }

@@ -7,11 +7,11 @@ import v115 from './fields-v1.15.json' with { type: 'json' };
 import type { TalosContract } from './talos-contract.ts';
 
 /**
- * What Talos' own types say of its documents; made and compared by test/peers/patch-oracle. That of 1.15 is the one of
- * 1.14 with the keys that a beta was seen to have: where a type could not be read, any value passes.
+ * The document schema derived from the Go types of Talos, generated and verified by test/peers/patch-oracle. The 1.15
+ * table is that of 1.14 plus the keys observed in a beta; a field whose type could not be determined accepts any value.
  */
 export interface FieldTable {
-  /** From the kind of a document, `''` for the main one, to its type. */
+  /** Maps a document kind (`''` for the main document) to its type. */
   readonly kinds: Readonly<Record<string, string>>;
   readonly types: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
@@ -24,10 +24,10 @@ const tables: Readonly<Record<TalosContract, FieldTable>> = {
   'v1.15': v115,
 };
 
-/** Read once of each type: the tables never change, so that it is the same for everybody. */
+/** Caches the parsed fields of each type. Safe to share, because the tables never change. */
 const parsed = new Map<string, ReadonlyMap<string, Shape>>();
 
-/** The fields of a type by their keys; the key `*` stands for any other. */
+/** Returns the fields of a type by key. The key `*` matches any other key. */
 export function fieldsOf(minor: TalosContract, type: string): ReadonlyMap<string, Shape> {
   const id = `${minor} ${type}`;
   let fields = parsed.get(id);
@@ -39,11 +39,11 @@ export function fieldsOf(minor: TalosContract, type: string): ReadonlyMap<string
   return fields;
 }
 
-/** The shape of a document of this kind; `undefined` when this minor has no such kind. */
+/** Returns the shape of a document kind, or `undefined` if this minor lacks it. */
 export function documentShape(minor: TalosContract, kind: string): (Shape & { kind: 'mapping' }) | undefined {
   const type = tables[minor].kinds[kind];
   return type === undefined ? undefined : { kind: 'mapping', type, isOptional: false, isReplaced: false };
 }
 
-/** Every kind of document that a minor has, the main one left out. */
+/** Lists the document kinds of a minor, excluding the main document. */
 export const documentKinds = (minor: TalosContract): string[] => Object.keys(tables[minor].kinds).filter(Boolean);

@@ -1,18 +1,18 @@
-/** What a field of a document holds, and how Talos merges it (pkg/machinery/config/merge). */
+/** The type of a document field, and how Talos merges it (pkg/machinery/config/merge). */
 export type Shape = ScalarShape | MappingShape | TableShape | ListShape;
 
 interface Common {
-  /** Talos tells an absent value from a zero one. */
+  /** Talos distinguishes an absent value from the zero value. */
   readonly isOptional: boolean;
-  /** A patch replaces it as a whole. */
+  /** A patch replaces the value instead of merging into it. */
   readonly isReplaced: boolean;
 }
 
 export interface ScalarShape extends Common {
   readonly kind: 'scalar';
-  /** `any` may turn out to be a mapping or a list. */
+  /** `any` can also be a mapping or a list. */
   readonly of: 'string' | 'int' | 'float' | 'bool' | 'duration' | 'enum' | 'bytes' | 'leaf' | 'any';
-  /** Of an enum: the text that stands for nothing. Of a leaf: the name of its form. */
+  /** For an enum, the name of its zero value. For a leaf, the name of its Go type. */
   readonly name?: string;
 }
 
@@ -22,7 +22,9 @@ export interface MappingShape extends Common {
   readonly type: string;
 }
 
-/** A mapping with any keys. `args`: a value is a text or a list of texts, and is replaced as a whole. */
+/**
+ * A mapping with arbitrary keys. With `isArgs`, each value is a string or a list of strings, and a patch replaces it.
+ */
 export interface TableShape extends Common {
   readonly kind: 'table';
   readonly item: Shape;
@@ -32,7 +34,7 @@ export interface TableShape extends Common {
 export interface ListShape extends Common {
   readonly kind: 'list';
   readonly item: Shape;
-  /** Talos' name of a list whose items are matched by a key. */
+  /** The Go type name of a list whose items are matched by key. */
   readonly keyed?: string;
 }
 
@@ -40,7 +42,7 @@ const plain = { isOptional: false, isReplaced: false };
 const text: Shape = { kind: 'scalar', of: 'string', ...plain };
 const scalars = ['string', 'int', 'float', 'bool', 'duration', 'bytes', 'any'] as const;
 
-/** Reads the notation of test/peers/patch-oracle/describe.go. */
+/** Parses the notation that test/peers/patch-oracle/describe.go writes. */
 export function parseFieldShape(written: string): Shape {
   if (written.startsWith('=')) return { ...parseFieldShape(written.slice(1)), isReplaced: true };
   if (written.startsWith('*')) return { ...parseFieldShape(written.slice(1)), isOptional: true };
@@ -57,6 +59,6 @@ export function parseFieldShape(written: string): Shape {
   if (form === 'merge') return { kind: 'scalar', of: 'leaf', name: `${name}!`, ...plain };
   if (form === 'leaf' || form === 'enum') return { kind: 'scalar', of: form, name, ...plain };
   const of = scalars.find((scalar) => scalar === written);
-  if (of === undefined) throw new Error(`no shape is written ${written}`);
+  if (of === undefined) throw new Error(`unknown field shape ${written}`);
   return { kind: 'scalar', of, ...plain };
 }

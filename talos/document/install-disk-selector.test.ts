@@ -6,13 +6,13 @@ const selectorOf = (identity: { serial?: string; wwid?: string; transport?: stri
   installDiskSelector({ ...disk, ...identity }, 'node-1');
 
 describe('installDiskSelector', () => {
-  it('asks for serial and WWID when the disk has both, and for the one that it has otherwise', () => {
+  it('selects by serial and WWID, or by whichever the disk has', () => {
     expect(selectorOf({ serial: 'S1', wwid: 'naa.5000' })).toEqual({ serial: 'S1', wwid: 'naa.5000' });
     expect(selectorOf({ serial: 'S1' })).toEqual({ serial: 'S1' });
     expect(selectorOf({ wwid: 'naa.5000' })).toEqual({ wwid: 'naa.5000' });
   });
 
-  it('refuses a name that Talos would read as a pattern, in either place', () => {
+  it('rejects a serial or WWID that Talos would read as a glob', () => {
     for (const name of ['S*', 'S?', '[S1]', '{S1}', 'S\\1']) {
       const fault = { code: 'talos/disk-not-nameable', kind: 'operator' };
       expect(() => selectorOf({ serial: name })).toThrow(expect.objectContaining(fault));
@@ -20,22 +20,22 @@ describe('installDiskSelector', () => {
     }
   });
 
-  it('refuses a disk without a name of its own, and one that Talos would not take for a disk', () => {
-    expect(() => selectorOf({})).toThrow(/node-1: the disk sda .* neither a serial number nor a WWID/);
+  it('rejects a disk without an identifier or without a transport', () => {
+    expect(() => selectorOf({})).toThrow(/node-1: .* disk sda.* neither a serial number nor a WWID/);
     expect(() => selectorOf({ serial: '' })).toThrow(/neither/);
     expect(() => selectorOf({ serial: 'S1', transport: '' })).toThrow(/no transport/);
   });
 });
 
 describe('installDiskExpression', () => {
-  it('asks for the same in the language of Talos 1.14', () => {
+  it('renders the same selector as CEL for Talos 1.14', () => {
     expect(installDiskExpression({ serial: 'S"1', wwid: 'naa.5000' })).toBe(
       'disk.transport != "" && disk.serial == "S\\"1" && disk.wwid == "naa.5000"',
     );
     expect(installDiskExpression({ wwid: 'naa.5000' })).toBe('disk.transport != "" && disk.wwid == "naa.5000"');
   });
 
-  it('is read back as what it names, and nothing else is', () => {
+  it('parses generated expressions, and no others', () => {
     for (const selector of [{ serial: 'S"1', wwid: 'naa.5000' }, { serial: 'S1' }, { wwid: 'x' }]) {
       expect(parseInstallDiskExpression(installDiskExpression(selector))).toEqual(selector);
     }

@@ -4,19 +4,18 @@ import type { Disk } from '../../core/machines/machine.ts';
 const diskNotNameable = defineFault<{ machine: string; disk: string; why: string }>('talos/disk-not-nameable', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ machine, disk, why }) =>
-    `${machine}: the disk ${disk} cannot be named so that Talos takes no other: ${why}`,
-  state: () => 'No config was made, and nothing was written to any disk.',
-  remedy: () => 'Choose a disk with a serial number or a WWID for this machine in the rack file.',
+  title: ({ machine, disk, why }) => `${machine}: cannot build a unique Talos selector for disk ${disk}: ${why}`,
+  state: () => 'No machine config was generated, and no disk was written.',
+  remedy: () => 'In the rack file, select a disk that has a serial number or a WWID for this machine.',
 });
 
-/** What Talos reads as a pattern, now or in a version to come. */
+/** Characters that Talos treats as glob syntax, or may in a future version. */
 const patternCharacters = /[*?[\]{}\\]/;
 
 /**
- * The selector by which Talos finds the disk at installation. Kernel names change between boots, so it is the serial
- * number and the WWID, both when there are both: Talos takes the first disk that fits, and serials are sold twice.
- * Fault `talos/disk-not-nameable`.
+ * Builds the selector that Talos uses to find the install disk. Kernel names change between boots, so it uses the
+ * serial number and the WWID. Both are used when available, because Talos takes the first match and serials are not
+ * always unique. Throws `talos/disk-not-nameable`.
  */
 export function installDiskSelector(
   disk: Pick<Disk, 'name' | 'serial' | 'wwid' | 'transport'>,
@@ -26,14 +25,14 @@ export function installDiskSelector(
   const { serial, wwid, transport } = disk;
   if (!serial && !wwid) throw refuse('it has neither a serial number nor a WWID');
   for (const name of [serial, wwid]) {
-    if (name !== undefined && patternCharacters.test(name)) throw refuse(`${name} would be read as a pattern`);
+    if (name !== undefined && patternCharacters.test(name)) throw refuse(`Talos would read ${name} as a glob pattern`);
   }
-  // Talos adds this condition to every selector, so that it never takes a loop device or a device mapper.
-  if (!transport) throw refuse('it has no transport, so Talos does not take it for a physical disk');
+  // Talos adds this condition to every selector, to exclude loop and device mapper devices.
+  if (!transport) throw refuse('it has no transport, so Talos does not treat it as a physical disk');
   return { ...(serial ? { serial } : {}), ...(wwid ? { wwid } : {}) };
 }
 
-/** The same choice in the Common Expression Language, as Talos 1.14 wants it; JSON's string literals are CEL's too. */
+/** Renders the selector as the CEL expression that Talos 1.14 expects. JSON string literals are valid in CEL. */
 export const installDiskExpression = ({ serial, wwid }: ReturnType<typeof installDiskSelector>): string =>
   [
     'disk.transport != ""',
@@ -44,7 +43,7 @@ export const installDiskExpression = ({ serial, wwid }: ReturnType<typeof instal
 const expressionForm =
   /^disk\.transport != ""(?: && disk\.serial == ("(?:[^"\\]|\\.)*"))?(?: && disk\.wwid == ("(?:[^"\\]|\\.)*"))?$/;
 
-/** What an expression of `installDiskExpression` names; `undefined` for one of another form. */
+/** Parses an expression from `installDiskExpression`. Returns `undefined` for any other expression. */
 export function parseInstallDiskExpression(expression: string): { serial?: string; wwid?: string } | undefined {
   const [whole, serial, wwid] = expressionForm.exec(expression) ?? [];
   if (whole === undefined) return undefined;

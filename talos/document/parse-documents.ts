@@ -16,12 +16,12 @@ export interface ParsedDocuments {
   readonly problems: readonly ConfigProblem[];
 }
 
-/** More than anybody writes, and less than a text needs to grow without end. */
+/** More than a real config needs, and low enough to stop exponential expansion. */
 const mostAliases = 1000;
 
 /**
- * The documents of a config or a strategic patch, with everything that keeps Talos' loader from taking them apart
- * (configloader/internal/decoder). Null documents are left out. Never throws, and quotes no value.
+ * Splits a config or strategic merge patch into documents, and reports what would stop the Talos decoder
+ * (configloader/internal/decoder). Null documents are skipped. Never throws and never quotes a value.
  */
 export function parseDocuments(text: string): ParsedDocuments {
   const lines = new LineCounter();
@@ -37,17 +37,17 @@ export function parseDocuments(text: string): ParsedDocuments {
     };
     const [broken] = source.errors;
     if (broken !== undefined) {
-      problems.push(problem('main', '', lines.linePos(broken.pos[0]).line, `is no YAML: ${broken.code}`));
+      problems.push(problem('main', '', lines.linePos(broken.pos[0]).line, `is not valid YAML: ${broken.code}`));
       continue;
     }
     const root: unknown = source.contents;
     if (isAbsent(root)) continue;
     if (!isMap(root)) {
-      refuse('is no mapping', source.contents);
+      refuse('is not a mapping', source.contents);
       continue;
     }
     if (!expandAliases(source)) {
-      refuse(`has an alias inside of itself, or more than ${mostAliases} of them`, root);
+      refuse(`has a recursive alias, or more than ${mostAliases} aliases`, root);
       continue;
     }
     const document = identify(root as YAMLMap<Node, Node | null>, source, lineOf);
@@ -55,7 +55,7 @@ export function parseDocuments(text: string): ParsedDocuments {
       refuse(document, root);
       continue;
     }
-    if (seen.has(identityOf(document))) refuse('is there twice', root, titleOf(document));
+    if (seen.has(identityOf(document))) refuse('is defined twice', root, titleOf(document));
     seen.add(identityOf(document));
     documents.push(document);
   }
@@ -79,7 +79,10 @@ function identify(
   return isMain ? { ...document, name: '', kind: '', apiVersion: '' } : 'has no kind';
 }
 
-/** Merging and deleting must not reach another place by an alias. False when that has no end. */
+/**
+ * Replaces aliases with copies, so that a merge or delete cannot affect another location. Returns false if an alias is
+ * recursive or there are too many.
+ */
 function expandAliases(source: ConfigDocument['source']): boolean {
   const seen = { count: 0, isEndless: false };
   visit(source, {

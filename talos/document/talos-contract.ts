@@ -2,8 +2,8 @@ import { defineFault } from '../../core/fault.ts';
 import { supportedTalosMinors } from '../../core/rack-spec/rack-spec.ts';
 
 /**
- * The version contracts whose machine configs we know: what a Talos of this minor writes and reads. A machine refuses
- * what is newer than itself, so its config is made for the contract of the release that it runs.
+ * The supported version contracts, that is, the config format of each Talos minor. A machine rejects a config that is
+ * newer than itself, so each config is rendered for the version that the machine runs.
  */
 export const talosContracts = supportedTalosMinors;
 export type TalosContract = (typeof talosContracts)[number];
@@ -11,24 +11,24 @@ export type TalosContract = (typeof talosContracts)[number];
 const unknownContract = defineFault<{ version: string }>('talos/contract-unknown', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ version }) => `No machine config can be made for Talos ${version}`,
-  state: () => 'No config was made, and nothing was sent to any machine.',
-  remedy: () => `Use a Talos release of ${talosContracts.join(', ')}.`,
+  title: ({ version }) => `Cannot generate a machine config for unsupported Talos version ${version}`,
+  state: () => 'No machine config was generated or applied.',
+  remedy: () => `Use a supported Talos version: ${talosContracts.join(', ')}.`,
 });
 
-/** The contract of a release such as `v1.13.9` or `v1.14.0-rc.1`. Fault `talos/contract-unknown`. */
+/** Returns the contract of a version such as `v1.13.9` or `v1.14.0-rc.1`. Throws `talos/contract-unknown`. */
 export function contractOf(version: string): TalosContract {
   const contract = findContract(version);
   if (contract === undefined) throw unknownContract({ version });
   return contract;
 }
 
-/** The same, or `undefined` for a release that is not known. */
+/** Like `contractOf`, but returns `undefined` for an unsupported version. */
 export function findContract(version: string): TalosContract | undefined {
   const minor = /^v\d+\.\d+(?=\.\d)/.exec(version)?.[0];
   return talosContracts.find((known) => known === minor);
 }
 
-/** Whether a Talos of this contract has what came with `since`. */
+/** Whether `contract` is `since` or later. */
 export const hasSince = (contract: TalosContract, since: TalosContract): boolean =>
   talosContracts.indexOf(contract) >= talosContracts.indexOf(since);

@@ -28,39 +28,39 @@ describe('checkTalosKeys', () => {
       }),
     );
 
-  it('takes keys within their time only', () => {
+  it('accepts a certificate only within its validity period', () => {
     expect(() => checkTalosKeys(keys, clock, secrets)).not.toThrow();
     expect(() => checkTalosKeys(keys, at('2026-01-01T23:59:49Z'))).not.toThrow();
     expect(() => checkTalosKeys(keys, at('2026-01-02T00:00:00Z'))).toThrow(
       expect.objectContaining({
         code: 'talos/client-certificate-expired',
         kind: 'operator',
-        remedy: expect.stringContaining('Make a new client certificate') as string,
+        remedy: expect.stringContaining('Issue a new client certificate') as string,
       }),
     );
-    expect(() => checkTalosKeys(keys, at('2025-12-31T00:00:00Z'))).toThrow(/only from/);
+    expect(() => checkTalosKeys(keys, at('2025-12-31T00:00:00Z'))).toThrow(/not valid until/);
   });
 
-  it('takes keys while an authority is rotated, when two of them stand beside the certificate', () => {
+  it('accepts a bundle of two CAs during a rotation', () => {
     expect(() => checkTalosKeys({ ...keys, ca: other.osCa.crt + secrets.osCa.crt }, clock)).not.toThrow();
   });
 
-  it('names keys of another cluster as such', () => {
+  it('reports credentials from another cluster', () => {
     expect(() => checkTalosKeys(keys, clock, other)).toThrow(
       expect.objectContaining({ code: 'talos/other-cluster-keys' }),
     );
   });
 
-  it('refuses an authority that did not sign, a key of another certificate, and what cannot be read', () => {
-    refused({ ca: other.osCa.crt }, /did not sign/);
-    refused({ ca: 'CANARY' }, /did not sign/);
-    refused({ key: other.osCa.key }, /of another certificate/);
-    refused({ key: 'CANARY' }, /key cannot be read/);
-    refused({ cert: 'CANARY' }, /cannot be read/);
+  it('rejects the wrong CA, a mismatched key and unparsable input', () => {
+    refused({ ca: other.osCa.crt }, /not signed by/);
+    refused({ ca: 'CANARY' }, /not signed by/);
+    refused({ key: other.osCa.key }, /does not match the certificate/);
+    refused({ key: 'CANARY' }, /key cannot be parsed/);
+    refused({ cert: 'CANARY' }, /cannot be parsed/);
   });
 
-  it('refuses a certificate for servers, as machines do', async () => {
+  it('rejects a server certificate, as Talos does', async () => {
     const server = await createLeaf({ authority: secrets.osCa, usage: 'server', hours: 1 }, ports);
-    refused({ cert: server.crt, key: server.key }, /clients only/);
+    refused({ cert: server.crt, key: server.key }, /client authentication only/);
   });
 });

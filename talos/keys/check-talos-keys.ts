@@ -7,8 +7,8 @@ import type { TalosKeys } from './talos-keys.ts';
 const clientAuth = '1.3.6.1.5.5.7.3.2';
 
 /**
- * Whether machines would take these keys now, as far as that can be told without asking one; with secrets, whether the
- * keys are of that cluster. Faults `talos/client-certificate-expired`, `talos/client-certificate-unusable` and
+ * Checks offline whether machines would accept these client credentials now and, given the secrets, whether they belong
+ * to that cluster. Throws `talos/client-certificate-expired`, `talos/client-certificate-unusable` and
  * `talos/other-cluster-keys`.
  */
 export function checkTalosKeys(
@@ -18,19 +18,19 @@ export function checkTalosKeys(
 ): void {
   const refuse = (why: string) => clientUnusable({ why });
   const client = readCertificate(keys.cert);
-  if (client === undefined) throw refuse('it cannot be read');
+  if (client === undefined) throw refuse('it cannot be parsed');
   const fits = keyFits(client, keys.key);
-  if (fits === undefined) throw refuse('its key cannot be read');
-  if (!fits) throw refuse('its key is of another certificate');
+  if (fits === undefined) throw refuse('its key cannot be parsed');
+  if (!fits) throw refuse('its key does not match the certificate');
   const isSignedBy = (pem: string) =>
     splitPem(pem).some((authority) => {
       const certificate = readCertificate(authority);
       return certificate !== undefined && client.verify(certificate.publicKey);
     });
   if (secrets !== undefined && !isSignedBy(secrets.osCa.crt)) throw otherClusterKeys(undefined);
-  if (!isSignedBy(keys.ca)) throw refuse('the authority beside it did not sign it');
-  // Talos refuses a certificate that is good for anything else too (1.2 and newer).
-  if (client.keyUsage.join() !== clientAuth) throw refuse('it is not a certificate for clients only');
-  if (client.validFromDate > clock.now()) throw refuse(`it is good only from ${client.validFrom} on`);
+  if (!isSignedBy(keys.ca)) throw refuse('it is not signed by the CA in the talosconfig');
+  // Talos 1.2 and later reject a client certificate that has any other extended key usage.
+  if (client.keyUsage.join() !== clientAuth) throw refuse('its extended key usage must be client authentication only');
+  if (client.validFromDate > clock.now()) throw refuse(`it is not valid until ${client.validFrom}`);
   if (client.validToDate <= clock.now()) throw clientExpired({ since: client.validTo });
 }

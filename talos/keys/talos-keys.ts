@@ -1,4 +1,4 @@
-/** What a client of a configured machine's API needs, each as PEM; `key` keeps Talos' label. */
+/** Client credentials for the API of a configured machine, as PEM. `key` keeps the Talos PEM label. */
 export interface TalosKeys {
   readonly ca: string;
   readonly cert: string;

@@ -4,13 +4,13 @@ import { MergeRefusal } from './merge-refusal.ts';
 import { resolvedKind } from './resolve-scalar.ts';
 
 /**
- * Applies a JSON patch (RFC 6902) to the main document. Changes `root`. Throws MergeRefusal, with the place of the
- * operation in the patch.
+ * Applies a JSON patch (RFC 6902) to the main document, mutating `root`. Throws `MergeRefusal` with the location of the
+ * failing operation.
  */
 export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
   for (const [index, operation] of (operations.items as Node[]).entries()) {
     const refuse = (message: string) => new MergeRefusal(`[${index}]`, operation, message);
-    if (!isMap(operation)) throw refuse('is no operation of a JSON patch');
+    if (!isMap(operation)) throw refuse('is not a JSON patch operation');
     const text = (key: string) => textOf(pairOf(operation, key)?.value);
     const target = { root, pointer: text('path'), refuse };
     const value = () => {
@@ -35,10 +35,10 @@ export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
         add(target, slotOf({ ...target, pointer: text('from') }).node.clone() as Node);
         break;
       case 'test':
-        if (!isSame(slotOf(target).node, value())) throw refuse(`the test of ${target.pointer} failed`);
+        if (!isSame(slotOf(target).node, value())) throw refuse(`the test operation on ${target.pointer} failed`);
         break;
       default:
-        throw refuse('has no known op: add, remove, replace, move, copy or test');
+        throw refuse('has an unknown op; allowed: add, remove, replace, move, copy, test');
     }
   }
 }
@@ -49,11 +49,11 @@ interface Target {
   readonly refuse: (message: string) => MergeRefusal;
 }
 
-/** What holds the last part of a pointer, and that part. */
+/** Resolves a JSON pointer to its parent node and last segment. */
 function holderOf({ root, pointer, refuse }: Target): { holder: Node; last: string } {
   const parts = pointer.split('/').map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
   const last = parts.pop();
-  if (parts.shift() !== '' || last === undefined) throw refuse('has a path that does not begin with /');
+  if (parts.shift() !== '' || last === undefined) throw refuse('has a path that does not start with /');
   let holder: Node | undefined = root;
   for (const part of parts) {
     holder = isSeq(holder)
@@ -62,7 +62,7 @@ function holderOf({ root, pointer, refuse }: Target): { holder: Node; last: stri
         ? nodeAt(holder, part)
         : undefined;
   }
-  if (!isMap(holder) && !isSeq(holder)) throw refuse(`${pointer} is not there`);
+  if (!isMap(holder) && !isSeq(holder)) throw refuse(`${pointer} does not exist`);
   return { holder, last };
 }
 
@@ -73,7 +73,7 @@ function slotOf(target: Target): { node: Node; set: (node: Node) => void } {
     return { node: holder.items[at] as Node, set: (node) => (holder.items[at] = node) };
   }
   const pair = isMap(holder) ? pairOf(holder, last) : undefined;
-  if (pair === undefined) throw target.refuse(`${target.pointer} is not there`);
+  if (pair === undefined) throw target.refuse(`${target.pointer} does not exist`);
   return { node: pair.value as Node, set: (node) => (pair.value = node) };
 }
 
@@ -82,7 +82,7 @@ function add(target: Target, node: Node): void {
   if (isSeq(holder)) {
     const at = last === '-' ? holder.items.length : Number(last);
     if (!(last === '-' || /^\d+$/.test(last)) || at > holder.items.length) {
-      throw target.refuse(`${target.pointer} is outside of its list`);
+      throw target.refuse(`${target.pointer} is out of range`);
     }
     holder.items.splice(at, 0, node);
   } else if (isMap(holder)) {

@@ -38,11 +38,11 @@ function refusalOf(apply: () => unknown): Fault {
     if (thrown instanceof Fault) return thrown;
     throw thrown;
   }
-  throw new Error('was taken');
+  throw new Error('the patch was accepted');
 }
 
 describe('applyPatches', () => {
-  it('replaces values, keeps them where the patch says nothing or the zero value, and merges mappings', () => {
+  it('replaces values, ignores absent and zero values, and merges mappings', () => {
     const changed = main(
       'machine: {type: controlplane, token: "", install: {disk: "", wipe: false}, sysctls: {y: "2"}}',
     );
@@ -51,7 +51,7 @@ describe('applyPatches', () => {
     });
   });
 
-  it('appends to lists, merges the keyed ones, and replaces those that Talos replaces', () => {
+  it('appends to, merges by key or replaces each list as Talos does', () => {
     const changed = main(
       'machine: {certSANs: [a, b], network: {interfaces: [{interface: eth0, mtu: 9000, addresses: [10.0.0.2/24], vlans: [{vlanId: 1, addresses: [x]}, {vlanId: 2}]}]}}',
       'cluster: {network: {podSubnets: [10.9.0.0/16]}, apiServer: {admissionControl: [{name: PodSecurity, configuration: {two: 2}}], extraArgs: {v: [a, b]}}}',
@@ -80,7 +80,7 @@ describe('applyPatches', () => {
     });
   });
 
-  it('deletes a path, an item of a list, and a document', () => {
+  it('deletes a path, a list item and a document', () => {
     const path = main(
       'machine: {sysctls: {x: {$patch: delete}}, network: {interfaces: [{interface: eth0, $patch: delete}]}}',
     );
@@ -100,16 +100,16 @@ describe('applyPatches', () => {
     ['$patch: delete\napiVersion: v1alpha1\nkind: NetworkRuleConfig\nname: web\n', '', 'lookup failed'],
     ['$patch: delete\nmachine: {}\n', '', "can't delete the root"],
     ['machine: {kubelets: {}}', 'machine.kubelets', 'unknown to Talos v1.13'],
-    ['apiVersion: v1alpha1\nkind: KubeProxyConfig\n', '', 'came with Talos v1.14'],
-    ['[{"op": "remove", "path": "/machine/type"}]', '', 'only on a config of a single document'],
-    ['machine: {type: worker', '', 'is no YAML'],
-  ])('refuses %j and says where', (text, path, message) => {
+    ['apiVersion: v1alpha1\nkind: KubeProxyConfig\n', '', 'requires Talos v1.14'],
+    ['[{"op": "remove", "path": "/machine/type"}]', '', 'only for single-document configs'],
+    ['machine: {type: worker', '', 'is not valid YAML'],
+  ])('rejects %j and reports the location', (text, path, message) => {
     const refusal = refusalOf(() => patch(text));
     expect(refusal).toMatchObject({ code: 'talos/patch-refused', places: [{ file: 'p0.yaml', path }] });
     expect(refusal.message).toContain(message);
   });
 
-  it('applies all, role, class and machine in this order, whatever the order of their keys', () => {
+  it('applies layers in the order all, role, class, machine, regardless of key order', () => {
     const layer = (type: string) => [{ file: type, text: `machine: {nodeLabels: {said: ${type}, ${type}: x}}` }];
     const layers: PatchLayers = {
       machine: layer('machine'),
@@ -125,7 +125,7 @@ describe('applyPatches', () => {
     });
   });
 
-  it('names the file and line of every problem of all layers at once', () => {
+  it('reports the file and line of every problem in all layers at once', () => {
     const layers: PatchLayers = {
       all: [{ file: 'all.yaml', text: 'machine:\n  certSANs: [b]\n  nonsense: 1\n' }],
       machine: [{ file: 'node-1.yaml', text: 'machine:\n  sysctls:\n    gone: {$patch: delete}\n' }],
@@ -137,7 +137,7 @@ describe('applyPatches', () => {
     ]);
   });
 
-  it('lets a kind that is newer than we are through as it is', () => {
+  it('passes an unknown kind through unchanged', () => {
     const future = 'apiVersion: v2\nkind: FutureConfig\nname: one\nwhat: {ever: [0x1F, "off", 010]}\n';
     expect(patch(future)).toContain('what: { ever: [ 0x1F, "off", 010 ] }');
     expect(documentsOf(patch(future, 'apiVersion: v2\nkind: FutureConfig\nname: one\nmore: 1\n'))[2]).toMatchObject({
@@ -145,12 +145,12 @@ describe('applyPatches', () => {
     });
   });
 
-  it('writes scalars as they were written', () => {
+  it('preserves the source text of scalars', () => {
     const text = 'machine:\n  sysctls:\n    a: 010\n    b: "off"\n    c: 1_000\n';
     expect(patch(text)).toContain('a: 010, b: "off", c: 1_000');
   });
 
-  it('quotes no value of a patch or config that it refuses', () => {
+  it('never quotes a value from a rejected patch or config', () => {
     const texts = ['cluster: {token: canary, x: canary}', 'machine: {token: [canary]}', 'machine: {token: canary'];
     for (const text of texts) {
       const refusal = refusalOf(() => patch(text));
@@ -158,7 +158,7 @@ describe('applyPatches', () => {
     }
   });
 
-  it('takes or refuses any text by its own fault, and nothing else', () => {
+  it('throws only its own fault for arbitrary text', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string(), fc.json(), fc.constantFrom('a: &a [*a]', '? {}', '- 1', '&a {x: *a}')),

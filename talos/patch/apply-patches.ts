@@ -11,12 +11,12 @@ import { type PatchDocument, patchDocuments, renderDocuments } from './patch-doc
 import { type PatchProblem, patchRefused } from './patch-faults.ts';
 
 export interface ConfigPatch {
-  /** Where the text is from, for messages. */
+  /** Origin of the text, for messages. */
   readonly file: string;
   readonly text: string;
 }
 
-/** The layers in which patches are applied: what is said of one machine has the last word. */
+/** Patch layers, in the order that they are applied. Machine patches come last and take precedence. */
 export interface PatchLayers {
   readonly all?: readonly ConfigPatch[];
   readonly role?: readonly ConfigPatch[];
@@ -27,9 +27,9 @@ export interface PatchLayers {
 const order = ['all', 'role', 'class', 'machine'] as const satisfies (keyof PatchLayers)[];
 
 /**
- * The config with all patches, as Talos' own machinery of this minor applies them: strategic merges, or JSON patches
- * (RFC 6902) when a patch is a list. Documents of a kind that is not known go through as they are. Fault
- * `talos/patch-refused` with the place of every problem; it quotes no value.
+ * Applies all patches as this Talos minor does: as strategic merges, or as JSON patches (RFC 6902) if a patch is a
+ * list. Documents of unknown kinds pass through unchanged. Throws `talos/patch-refused` with the location of every
+ * problem, and never quotes a value.
  */
 export function applyPatches(config: string, layers: PatchLayers, minor: TalosContract): string {
   const { patched, problems } = tryPatches(config, layers, minor);
@@ -37,7 +37,7 @@ export function applyPatches(config: string, layers: PatchLayers, minor: TalosCo
   return patched;
 }
 
-/** The same, with the problems as a value; a patch with a problem is left out. */
+/** Like `applyPatches`, but returns the problems and skips the patches that have any. */
 export function tryPatches(
   config: string,
   layers: PatchLayers,
@@ -68,13 +68,13 @@ function applyPatch(
   minor: TalosContract,
   problems: PatchProblem[],
 ): readonly ConfigDocument[] {
-  // A refused patch must leave nothing behind for the ones after it.
+  // Work on a copy, so that a rejected patch does not affect later ones.
   const documents = config.map((document) => ({ ...document, root: cloneMap(document.root) }));
   const json = jsonPatchOf(text);
   if (json !== undefined) {
     const [main, ...others] = documents;
     if (main === undefined || others.length > 0) {
-      const message = 'is a JSON patch; Talos takes those only on a config of a single document';
+      const message = 'is a JSON patch, which Talos supports only for single-document configs';
       problems.push({ place: { file, path: '' }, message });
       return config;
     }
@@ -103,11 +103,11 @@ function readPatch(
 ): readonly PatchDocument[] {
   const parsed = parseDocuments(text);
   problems.push(...parsed.problems.map((problem) => placed(problem, file)));
-  // Since 1.14 Talos looks only at what the patches lead to.
+  // Since 1.14, Talos checks only the patched result for conflicts.
   if (!hasSince(minor, 'v1.14'))
     problems.push(...checkConflicts(parsed.documents, minor).map((problem) => placed(problem, file)));
   if (parsed.documents.length === 0 && parsed.problems.length === 0) {
-    problems.push({ place: { file, path: '' }, message: 'has no document' });
+    problems.push({ place: { file, path: '' }, message: 'contains no documents' });
   }
   return parsed.documents.flatMap((document) => {
     let deletions: ReturnType<typeof takeDeletions> | undefined;
@@ -124,7 +124,7 @@ function readPatch(
   });
 }
 
-/** The operations, when the text is a list and so a JSON patch. */
+/** Returns the operations if the text is a list, which makes it a JSON patch. */
 function jsonPatchOf(
   text: string,
 ): { operations: YAMLSeq; lineOf: (at: MergeRefusal) => number | undefined } | undefined {

@@ -7,8 +7,8 @@ import { MergeRefusal } from './merge-refusal.ts';
 import { type Deletion, renderKeys } from './patch-deletions.ts';
 
 /**
- * Deletes one path from a document (configloader/internal/decoder/selector.go). A known key of a mapping that is there
- * counts as found even when nobody set it; anything else that is absent is refused with Talos' words.
+ * Deletes one path from a document (configloader/internal/decoder/selector.go). A known field of an existing mapping
+ * counts as found even if it is unset. Any other missing path fails with the error that Talos gives.
  */
 export function deletePath(root: YAMLMap, deletion: Deletion, shape: Shape, minor: TalosContract): void {
   const { path, item, at } = deletion;
@@ -20,7 +20,7 @@ export function deletePath(root: YAMLMap, deletion: Deletion, shape: Shape, mino
     const here: Shape = inside;
     const next = shapeOf(here, key, minor);
     const map: Node | undefined = node;
-    // A mapping that is always there for Talos is found without having been written.
+    // A non-optional mapping always exists for Talos, even if the config omits it.
     const isThere = isMap(map) || (map === undefined && here.kind === 'mapping' && !here.isOptional);
     if (next === undefined || !isThere) throw absent();
     const pair: Pair | undefined = isMap(map) ? pairOf(map, key) : undefined;
@@ -35,12 +35,12 @@ export function deletePath(root: YAMLMap, deletion: Deletion, shape: Shape, mino
   if (item !== undefined && !deleteItem(node, item, inside, minor)) throw absent();
 }
 
-/** What is at a key; `undefined` where there can be none. */
+/** Returns the shape of the value at a key, or `undefined` if the key is not valid there. */
 function shapeOf(shape: Shape, key: string, minor: TalosContract): Shape | undefined {
   if (shape.kind === 'table') return shape.item;
   if (shape.kind === 'mapping') {
     const fields = fieldsOf(minor, shape.type);
-    // Talos 1.11 does not look into mappings of any content.
+    // Talos 1.11 does not descend into free-form mappings.
     return fields.get(key) ?? (hasSince(minor, 'v1.12') ? fields.get('*') : undefined);
   }
   return shape.kind === 'scalar' && shape.of === 'any' ? shape : undefined;
@@ -49,7 +49,7 @@ function shapeOf(shape: Shape, key: string, minor: TalosContract): Shape | undef
 const isKnownField = (shape: Shape, key: string, minor: TalosContract): boolean =>
   shape.kind === 'mapping' && fieldsOf(minor, shape.type).has(key);
 
-/** Removes the first item that has this text at this key. Talos never matches a number, nor an item without a type. */
+/** Removes the first item whose key has this value. Talos never matches numbers or untyped items. */
 function deleteItem(
   list: Node | undefined,
   { key, value }: { key: string; value: string },

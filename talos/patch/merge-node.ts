@@ -18,8 +18,8 @@ import { plain, put } from './put-value.ts';
 import { resolvedKind } from './resolve-scalar.ts';
 
 /**
- * The rules of Talos' strategic merge (pkg/machinery/config/merge). What a value holds is decided by its Go type, so a
- * shape goes along. Changes `left`. Throws MergeRefusal where Talos refuses.
+ * Implements the Talos strategic merge (pkg/machinery/config/merge), mutating `left`. The rules depend on each value's
+ * Go type, which `shape` describes. Throws `MergeRefusal` where Talos would fail.
  */
 export function mergeMapping(
   left: YAMLMap,
@@ -40,7 +40,7 @@ export function mergeMapping(
   }
 }
 
-/** The same for a document of a kind that is not known: by what the values look like. */
+/** Like `mergeMapping`, for a document of an unknown kind. Types are inferred from the values. */
 export function mergeUnknown(left: YAMLMap, right: YAMLMap, minor: TalosContract): void {
   mergeTable(left, right, { ...table, item: anything }, minor, '');
 }
@@ -49,7 +49,7 @@ const anything: Shape = { kind: 'scalar', of: 'any', isOptional: false, isReplac
 const plainList: Omit<ListShape, 'item'> = { kind: 'list', isOptional: false, isReplaced: false };
 const table: Omit<TableShape, 'item'> = { kind: 'table', isArgs: false, isOptional: false, isReplaced: false };
 
-/** The value of one field after the merge; `undefined` when there is none. */
+/** Returns the merged value of one field, or `undefined` if it has none. */
 function mergeField(
   left: Node | undefined,
   right: Node | undefined,
@@ -63,7 +63,7 @@ function mergeField(
     return mergeScalar(left, right, shape, minor, path);
   }
   if (right === undefined) {
-    // A mapping that is always there for Talos takes what the patch does not say as said.
+    // Talos merges a non-optional mapping even if the patch omits it, using its zero values.
     if (shape.kind !== 'mapping' || shape.isOptional || shape.isReplaced) return left;
     const merged = left ?? new YAMLMap();
     if (isMap(merged)) mergeMapping(merged, new YAMLMap(), shape, minor, path);
@@ -79,10 +79,10 @@ function mergeField(
 function mergePresent(left: Node | undefined, right: Node, shape: Shape, minor: TalosContract, path: string): Node {
   if (shape.kind === 'scalar') return mergeScalar(left, right, shape, minor, path) ?? right;
   if (shape.kind === 'list') {
-    if (!isSeq(right)) throw new MergeRefusal(path, right, 'is no list');
+    if (!isSeq(right)) throw new MergeRefusal(path, right, 'is not a list');
     return mergeLists(isSeq(left) ? left : undefined, right, shape, minor, path);
   }
-  if (!isMap(right)) throw new MergeRefusal(path, right, 'is no mapping');
+  if (!isMap(right)) throw new MergeRefusal(path, right, 'is not a mapping');
   if (shape.isReplaced) return right.items.length === 0 && left !== undefined ? left : right;
   if (!isMap(left)) return right;
   if (shape.kind === 'mapping') mergeMapping(left, right, shape, minor, path);
@@ -115,7 +115,7 @@ function mergeLists(
 ): YAMLSeq {
   if (shape.isReplaced || left === undefined) {
     const keyed = left === undefined && !shape.isReplaced ? keyedLists[shape.keyed ?? ''] : undefined;
-    // Items of the patch may have the same key.
+    // The patch itself may contain items with the same key.
     return keyed === undefined ? right : mergeKeyed(new YAMLSeq(), right, keyed, shape, minor, path);
   }
   const keyed = keyedLists[shape.keyed ?? ''];
@@ -159,7 +159,7 @@ function mergeScalar(
   const { of, name, isOptional } = shape;
   if (of === 'leaf' && isAlwaysTaken(name)) return right;
   if (of === 'leaf' && isUnmergeable(name) && (!isOptional || (left !== undefined && right !== undefined))) {
-    throw new MergeRefusal(path, right, 'is of a kind that Talos cannot patch; delete what holds it and add it anew');
+    throw new MergeRefusal(path, right, 'has a type that Talos cannot patch; delete its parent and add it again');
   }
   if (right === undefined) return of === 'bool' && !isOptional ? undefined : left;
   if (left === undefined) return right;
@@ -173,15 +173,20 @@ function mergeScalar(
 
 function mergeUrl(left: Node, right: Node, path: string): Node {
   const merged = mergeUrls(textOf(left), textOf(right));
-  if (merged === undefined) throw new MergeRefusal(path, right, 'has a user where the config has one');
+  if (merged === undefined)
+    throw new MergeRefusal(
+      path,
+      right,
+      'cannot be merged: the URLs in the patch and in the config both contain a user',
+    );
   return plain(merged);
 }
 
-/** A value of no known type: Talos decides by what it turned out to be, and refuses a change of that. */
+/** Merges an untyped value. Talos uses its runtime type and rejects a change of type. */
 function mergeAny(left: Node, right: Node, minor: TalosContract, path: string): Node {
   const kind = resolvedKind(right);
   if (kind !== resolvedKind(left)) {
-    throw new MergeRefusal(path, right, `is a ${kind} where the config has a ${resolvedKind(left)}`);
+    throw new MergeRefusal(path, right, `has type ${kind}, but the config has type ${resolvedKind(left)}`);
   }
   if (kind === 'mapping') return mergePresent(left, right, { ...table, item: anything }, minor, path);
   if (kind === 'list') return mergePresent(left, right, { ...plainList, item: anything }, minor, path);

@@ -1,6 +1,6 @@
 import type { Node } from 'yaml';
 
-/** Where in the patch a merge is not possible, and why. */
+/** A patch that cannot be merged, with the location in the patch and the reason. */
 export class MergeRefusal extends Error {
   override readonly name = 'MergeRefusal';
   readonly path: string;

@@ -1,17 +1,17 @@
 import { isMap, type Node } from 'yaml';
 import { isAbsent, textOf, valueOf } from '../document/config-document.ts';
 
-/** How the items of a list are matched between config and patch, by the name of the list in Talos' source. */
+/** How list items are matched between the config and a patch. */
 export interface KeyedList {
-  /** What makes two items the same; `undefined` never matches. */
+  /** Returns the item's merge key. `undefined` never matches. */
   readonly keyOf: (item: Node) => string | undefined;
-  /** A matched item is taken from the patch as a whole. */
+  /** A matched item is replaced instead of merged. */
   readonly replacesItem?: true;
 }
 
 const field = (item: Node, key: string): string => (isMap(item) ? textOf(valueOf(item, key)) : '');
 
-/** Every list of Talos that is not simply appended to. */
+/** The lists that Talos merges by key instead of appending, by Go type name. */
 export const keyedLists: Readonly<Record<string, KeyedList>> = {
   /** machine.network.interfaces */
   NetworkDeviceList: {
@@ -32,31 +32,31 @@ export const keyedLists: Readonly<Record<string, KeyedList>> = {
 
 const selectorFields = ['busPath', 'hardwareAddr', 'permanentAddr', 'pciID', 'driver'];
 
-/** Talos compares `physical` by where it is in memory, so two selectors that have it are never the same. */
+/** Talos compares `physical` by pointer, so two selectors that set it are never equal. */
 function selectorKey(item: Node): string | undefined {
   const selector = isMap(item) ? valueOf(item, 'deviceSelector') : undefined;
   if (!isMap(selector) || valueOf(selector, 'physical') !== undefined) return undefined;
   return `selector ${JSON.stringify(selectorFields.map((key) => field(selector, key)))}`;
 }
 
-/** Forms that Talos replaces by the value of the patch even when the patch has none. */
+/** Types that Talos overwrites with the patch's value even if the patch omits it. */
 const alwaysTaken = new Set(['ByteSize!', 'PercentageSize!', 'Expression!']);
-/** Forms that Talos cannot merge: it refuses as soon as the mapping around them is on both sides. */
+/** Types that Talos cannot merge. It fails as soon as both sides have the enclosing mapping. */
 const unmergeable = new Set(['Prefix', 'Addr', 'AddrPort', 'InstallDiskSizeMatcher', 'PortRange']);
 
 export const isAlwaysTaken = (form: string | undefined): boolean => alwaysTaken.has(form ?? '');
 export const isUnmergeable = (form: string | undefined): boolean => unmergeable.has(form ?? '');
 
-/** The types whose texts are never absent for Talos: what a patch leaves out of them becomes empty. */
+/** Types whose fields are always overwritten: any that a patch omits become empty. */
 export const isKeyPair = (type: string): boolean => type.startsWith('x509.PEMEncoded');
 
-/** A percentage of a patch does not win over bytes of the config: Talos keeps both and writes the bytes. */
+/** A percentage in a patch does not override a byte size in the config: Talos keeps both and writes the bytes. */
 export const mergeSize = (left: Node | undefined, right: Node): Node =>
   left !== undefined && textOf(right).includes('%') && !textOf(left).includes('%') ? left : right;
 
 const urlParts = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/;
 
-/** Talos merges URLs part by part. `undefined` where it refuses: a user on both sides. */
+/** Merges URLs component by component, as Talos does. Returns `undefined` if both have a user, which Talos rejects. */
 export function mergeUrls(left: string, right: string): string | undefined {
   const [, ...old] = urlParts.exec(left) ?? [];
   const [, ...patch] = urlParts.exec(right) ?? [];
@@ -69,7 +69,7 @@ export function mergeUrls(left: string, right: string): string | undefined {
   );
 }
 
-/** Whether a scalar of a patch means nothing to Talos: the zero value of its Go type. */
+/** Whether a scalar is the zero value of its Go type, which Talos ignores in a patch. */
 export function isZero(node: Node, of: string, zeroText: string | undefined): boolean {
   const text = textOf(node);
   switch (of) {

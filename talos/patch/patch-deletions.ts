@@ -4,16 +4,16 @@ import { MergeRefusal } from './merge-refusal.ts';
 
 /** One `$patch: delete` of a patch. */
 export interface Deletion {
-  /** Keys down to what is deleted; empty for the whole document. */
+  /** Path of the deleted value; empty for the whole document. */
   readonly path: readonly string[];
-  /** The item of the list at `path` whose key has this value. */
+  /** Selects the item of the list at `path` whose key has this value. */
   readonly item?: { readonly key: string; readonly value: string };
   readonly at: Node;
 }
 
 /**
- * Takes every `$patch: delete` out of a document of a patch (configloader/internal/decoder/delete.go). What held
- * nothing else goes with it; `isEmpty` when nothing is left of the document. Throws MergeRefusal.
+ * Extracts every `$patch: delete` from a patch document (configloader/internal/decoder/delete.go), pruning parents that
+ * become empty. `isEmpty` is true if nothing remains of the document. Throws `MergeRefusal`.
  */
 export function takeDeletions(root: YAMLMap): { deletions: readonly Deletion[]; isEmpty: boolean } {
   const deletions: Deletion[] = [];
@@ -23,7 +23,7 @@ export function takeDeletions(root: YAMLMap): { deletions: readonly Deletion[]; 
 
 type Holder = 'document' | 'mapping' | 'list';
 
-/** True when the node is to go: it was a deletion, or nothing is left of it. */
+/** Returns true if the node should be removed: it was a deletion, or is now empty. */
 function take(node: Node | null, path: readonly string[], holder: Holder, found: Deletion[]): boolean {
   if (isMap(node)) {
     for (const pair of [...node.items] as Pair<Node, Node | null>[]) {
@@ -49,18 +49,18 @@ function deletionOf(node: YAMLMap, path: readonly string[], holder: Holder): Del
   const title = renderKeys(path);
   if (holder !== 'list') {
     if (path.some((key) => key.startsWith('['))) {
-      throw new MergeRefusal(title, node, 'deletes inside of an item of a list; only a whole item can be deleted');
+      throw new MergeRefusal(title, node, 'deletes a field inside a list item; only whole items can be deleted');
     }
     return { path, at: node };
   }
   const pair = node.items.find(({ key }) => textOf(key) !== '$patch');
   if (pair === undefined) {
-    throw new MergeRefusal(title, node, 'does not say which item is deleted: a key and its value are needed');
+    throw new MergeRefusal(title, node, 'does not identify the item to delete: a key and its value are required');
   }
   return { path: path.slice(0, -1), item: { key: textOf(pair.key), value: textOf(pair.value) }, at: node };
 }
 
-/** `apiVersion` is not among the keys: Talos merges a document that is left with it. */
+/** Whether only identifying keys remain. `apiVersion` is not one: Talos still merges a document that has it. */
 const saysNothing = (root: YAMLMap): boolean =>
   root.items.every(
     ({ key, value }) => ['version', 'kind', 'name'].includes(textOf(key)) && (isScalar(value) || isAbsent(value)),

@@ -8,23 +8,23 @@ import { mergeMapping, mergeUnknown } from './merge-node.ts';
 import { MergeRefusal } from './merge-refusal.ts';
 import type { Deletion } from './patch-deletions.ts';
 
-/** One document of a strategic patch, taken apart. */
+/** One document of a strategic merge patch, with its deletions extracted. */
 export interface PatchDocument extends ConfigDocument {
   readonly deletions: readonly Deletion[];
-  /** It says nothing but deletions. */
+  /** The document contains only deletions. */
   readonly isEmpty: boolean;
 }
 
-/** A refusal with the document of the patch that it belongs to. */
+/** A merge error and the patch document that caused it. */
 export interface Refusal {
   readonly document: PatchDocument;
   readonly refusal: MergeRefusal;
 }
 
 /**
- * One strategic patch on a config: documents are matched by apiVersion, kind and name, what matches none is appended
- * (configpatcher/strategic.go). Changes the documents of `config`; gives the new list of them. The documents of the
- * config and of the patch must not be used afterwards when something was refused.
+ * Applies one strategic merge patch (configpatcher/strategic.go). Documents are matched by apiVersion, kind and name,
+ * and unmatched ones are appended. Mutates the documents of `config` and returns the new list. After an error, the
+ * documents of both the config and the patch are unusable.
  */
 export function patchDocuments(
   config: readonly ConfigDocument[],
@@ -33,7 +33,7 @@ export function patchDocuments(
 ): { documents: readonly ConfigDocument[]; refusals: readonly Refusal[] } {
   const documents = [...config];
   const refusals: Refusal[] = [];
-  // Talos does what concerns the main document first, and puts it first.
+  // Talos patches the main document first, and places it first.
   const ordered = [...patch.filter(({ kind }) => kind === ''), ...patch.filter(({ kind }) => kind !== '')];
   for (const document of ordered) {
     try {
@@ -69,7 +69,9 @@ function patchOne(documents: ConfigDocument[], patch: PatchDocument, minor: Talo
   else mergeMapping(found.root, patch.root, shape satisfies MappingShape, minor);
 }
 
-/** A kind that this Talos minor does not have, or that came later than our tables: by what the values look like. */
+/**
+ * Shape for a kind that this minor lacks or that is newer than the field tables. Types are inferred from the values.
+ */
 const unknown: Shape = { kind: 'scalar', of: 'any', isOptional: false, isReplaced: false };
 
 function append(documents: ConfigDocument[], { deletions: _, isEmpty: __, ...document }: PatchDocument): void {
@@ -77,11 +79,11 @@ function append(documents: ConfigDocument[], { deletions: _, isEmpty: __, ...doc
   else documents.push(document);
 }
 
-/** The text of the documents, in their order. */
+/** Serializes the documents in order. */
 export function renderDocuments(documents: readonly ConfigDocument[]): string {
   return documents
     .map(({ kind, root, source }) => {
-      // Without one of these keys Talos does not know the main document.
+      // Talos needs one of these keys to recognize the main document.
       if (kind === '' && mainKeys.every((key) => pairOf(root, key) === undefined))
         root.set(new Scalar('machine'), plainNull());
       return render(root, source);
@@ -89,7 +91,7 @@ export function renderDocuments(documents: readonly ConfigDocument[]): string {
     .join('---\n');
 }
 
-/** As Talos writes a section that was deleted. */
+/** Talos writes a deleted section as a plain `null`. */
 function plainNull(): Scalar {
   const scalar = new Scalar('null');
   scalar.type = 'PLAIN';

@@ -2,18 +2,18 @@ import { defineFault, type Place } from '../../core/fault.ts';
 
 export interface PatchProblem {
   readonly place: Place;
-  /** The document of the patch, and what is wrong there. */
+  /** The patch document and its problem. */
   readonly message: string;
 }
 
-/** Talos would not take the patches; each problem with its place. */
+/** Talos would reject the patches. Lists each problem with its location. */
 export const patchRefused = defineFault<{ problems: readonly PatchProblem[] }>('talos/patch-refused', {
   kind: 'operator',
   exitCode: 4,
   title: ({ problems }) =>
-    `The config patches cannot be applied: ${problems.map(({ place, message }) => `${at(place)}: ${message}`).join('; ')}`,
-  state: () => 'No config was made, and no machine was changed.',
-  remedy: () => 'Mend the patches at the places that are named and run the same command again.',
+    `Cannot apply the config patches: ${problems.map(({ place, message }) => `${at(place)}: ${message}`).join('; ')}`,
+  state: () => 'No machine config was generated or applied.',
+  remedy: () => 'Fix the listed errors in the patches and run the command again.',
 });
 
 const at = ({ file, line, path }: Place): string =>

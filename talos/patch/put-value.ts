@@ -1,14 +1,14 @@
 import { type Node, Scalar, type YAMLMap } from 'yaml';
 import { isAbsent, pairOf } from '../document/config-document.ts';
 
-/** A scalar, in quotes where its text needs them. */
+/** Creates a scalar, quoted only if its text needs it. */
 export const plain = (text: string): Node => {
   const scalar = new Scalar(text);
   scalar.type = /^[\w./:@%?&=~-]+$/.test(text) ? 'PLAIN' : 'QUOTE_DOUBLE';
   return scalar;
 };
 
-/** Sets the value of a key, with the key as the patch writes it when it is new. */
+/** Sets or deletes the value of a key. A new key keeps its formatting from the patch. */
 export function put(left: YAMLMap, right: YAMLMap, key: string, value: Node | undefined): void {
   const pair = pairOf(left, key);
   if (value === undefined) {

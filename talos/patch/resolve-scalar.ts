@@ -3,7 +3,7 @@ import { isAbsent, textOf } from '../document/config-document.ts';
 
 export type ResolvedKind = 'mapping' | 'list' | 'null' | 'bool' | 'int' | 'float' | 'string';
 
-/** What a value without a known type is for go-yaml: a plain scalar may be a number or a boolean. */
+/** Resolves the type of an untyped value as go-yaml does: a plain scalar may be a number or a boolean. */
 export function resolvedKind(node: Node): ResolvedKind {
   if (isMap(node)) return 'mapping';
   if (isSeq(node)) return 'list';

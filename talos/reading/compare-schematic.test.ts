@@ -15,11 +15,11 @@ const extension = (name: string, version: string, phase = 'running') => ({
 const running = [extension('drbd', '9.2.14-v1.13.9'), extension('modules.dep', '6.12'), extension('schematic', 'abc')];
 
 describe('imageOf', () => {
-  it('tells the extensions, and the schematic that stands among them', () => {
+  it('returns the extensions and the schematic ID listed among them', () => {
     expect(imageOf(running)).toEqual({ schematic: 'abc', extensions: ['drbd'] });
   });
 
-  it('finds none on a plain image, nor in what is about to go or cannot be read', () => {
+  it('finds none in a plain image, and ignores terminating or unreadable resources', () => {
     expect(imageOf([])).toEqual({ extensions: [] });
     expect(imageOf([extension('drbd', 'abc')])).toEqual({ extensions: ['drbd'] });
     expect(imageOf([extension('schematic', 'abc', 'tearingDown')])).toEqual({ extensions: [] });
@@ -29,7 +29,7 @@ describe('imageOf', () => {
 });
 
 describe('compareSchematic', () => {
-  it('tells the same schematic from another one and from none', () => {
+  it('distinguishes the same schematic, a different one and none', () => {
     expect(compareSchematic({ schematic: 'abc', extensions: [] }, 'abc')).toEqual({ kind: 'same' });
     expect(compareSchematic({ schematic: 'abc', extensions: [] }, 'abd')).toEqual({ kind: 'other', running: 'abc' });
     expect(compareSchematic({ extensions: ['drbd'] }, 'abc')).toEqual({ kind: 'none' });

@@ -5,12 +5,12 @@ import { isPresent, type TypedResource } from '../client/resources/typed-resourc
 
 type ExtensionStatus = TypedResource<z.output<typeof resourceKinds.extensionStatuses.spec>>;
 
-/** Entries of the list of extensions that are none: the imager's own notes. */
+/** Entries in the extension list that are imager metadata, not extensions. */
 const notes: ReadonlySet<string> = new Set(['schematic', 'modules.dep']);
 
 /**
- * What is built into a running Talos, told by its `ExtensionStatuses.runtime.talos.dev`: images of an Image Factory hold
- * an extension named `schematic`, with the id for its version.
+ * Derives the running image from `ExtensionStatuses.runtime.talos.dev`. Image Factory images include a pseudo-extension
+ * named `schematic`, whose version is the schematic ID.
  */
 export function imageOf(statuses: readonly ExtensionStatus[]): TalosImage {
   const named = statuses
@@ -25,13 +25,13 @@ export function imageOf(statuses: readonly ExtensionStatus[]): TalosImage {
   };
 }
 
-/** `none`: the machine runs a plain Talos image, which is of no schematic. */
+/** `none` means that the machine runs a plain Talos image, which has no schematic. */
 export type SchematicComparison =
   | { readonly kind: 'same' }
   | { readonly kind: 'other'; readonly running: string }
   | { readonly kind: 'none' };
 
-/** Whether a machine runs images of this schematic. Another one, or a plain image, silently lacks extensions. */
+/** Whether a machine runs this schematic. With a different one or a plain image, extensions are silently missing. */
 export function compareSchematic({ schematic }: TalosImage, wanted: string): SchematicComparison {
   if (schematic === undefined) return { kind: 'none' };
   return schematic === wanted ? { kind: 'same' } : { kind: 'other', running: schematic };

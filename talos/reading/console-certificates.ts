@@ -1,20 +1,23 @@
 import { isFingerprint } from '../../core/values/fingerprint.ts';
 
-/** Longer than any line in which Talos names a certificate. */
+/** Longer than any line in which Talos logs a fingerprint. */
 const longestLine = 4_096;
 
 /**
- * The line in which Talos names its certificate. Nothing else counts: a host name or domain that a stranger's DHCP has given stands on the
- * console, too, with its quotes escaped.
+ * Matches only the line in which Talos logs its certificate. A hostname or domain from a rogue DHCP server is also
+ * printed on the console, with its quotes escaped, and must not match.
  */
 const issued = /^\[ *\d+\.\d+\] \[talos\] server certificate issued \{[^\r\n]*?"fingerprint": "([A-Za-z0-9+/=]{44})"/gm;
 
-/** The certificates that a machine in maintenance mode has named on its console, the newest last. One that has lost a character is none. */
+/**
+ * Collects the certificate fingerprints that a machine in maintenance mode logs on its console, newest last. Corrupted
+ * ones are ignored.
+ */
 export class ConsoleCertificates {
   readonly #seen = new Set<string>();
   #rest = '';
 
-  /** Text as it comes, cut anywhere. */
+  /** Accepts console output in arbitrary chunks. */
   read(text: string): void {
     const known = this.#rest + text;
     for (const [, fingerprint = ''] of known.matchAll(issued))

@@ -3,8 +3,8 @@ import type { CallOptions } from '../wire/call-end.ts';
 import { renderWork, WorkLog } from './work-log.ts';
 
 /**
- * How the image of a service comes, in words. Talos calls a service Preparing also while that is fetched, and only its log tells
- * how it goes. `undefined` when the log says nothing of it, or cannot be heard.
+ * Describes the image pull of a service. Talos reports a service as Preparing during the pull, and only the kernel log
+ * shows progress. Returns `undefined` if the log does not mention the pull or cannot be read.
  */
 export async function describePull(
   client: Pick<TalosClient, 'dmesg'>,

@@ -16,7 +16,7 @@ const volumes = [
 ];
 
 describe('layoutOf', () => {
-  it('tells of each partition what would be needed to make it again, in the order of their numbers', () => {
+  it('returns what is needed to recreate each partition, in partition order', () => {
     expect(layoutOf('sda', volumes)).toEqual([
       { on: 'sda', format: 'gpt', uuid: 'disk-guid', offsetBytes: 0, sizeBytes: 480_103_981_056 },
       {
@@ -27,7 +27,7 @@ describe('layoutOf', () => {
     ]);
   });
 
-  it('keeps a partition in which nobody recognised anything, and says no place where Talos v1.11 tells none', () => {
+  it('includes unrecognized partitions, and omits offsets on Talos v1.11', () => {
     expect(layoutOf('sdc', volumes)).toEqual([{ on: 'sdc1', sizeBytes: 7, partition: { index: 1 } }]);
     expect(layoutOf('sdb', volumes)).toEqual([]);
   });

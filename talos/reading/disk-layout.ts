@@ -9,8 +9,8 @@ interface Discovered {
 }
 
 /**
- * What lies where on a disk, as exactly as its Talos tells: the bytes themselves nobody may read in maintenance mode, and on
- * a configured machine Talos gives out regular files only. A disk on which nothing was recognised has none.
+ * Returns a disk's layout in as much detail as Talos reports. The raw bytes cannot be read: maintenance mode forbids
+ * it, and a configured machine serves only regular files. Empty if nothing was recognized.
  */
 export function layoutOf(disk: string, volumes: readonly Discovered[]): readonly DiskVolume[] {
   return volumes

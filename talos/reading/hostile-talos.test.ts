@@ -22,7 +22,7 @@ afterEach(() => server?.close());
 
 type List = NonNullable<GrpcHandlers<typeof State>['list']>;
 
-/** What comes of reading a machine that lists its resources so. */
+/** Reads a machine that lists its resources with this handler. */
 async function readFrom(list: List) {
   server = await serveTalos({ authority, demandsClientCertificate: false, clock, state: { list } });
   return observeTalos({ address: '127.0.0.1', port: server.port });
@@ -31,8 +31,8 @@ async function readFrom(list: List) {
 const resource = (yamlSpec: string) =>
   create(ListResponseSchema, { resource: { metadata: { id: 'x' }, spec: { yamlSpec } } });
 
-describe('a machine in maintenance mode that nobody vouches for', () => {
-  it('is not heard to the end when its lists have none', async () => {
+describe('an untrusted machine in maintenance mode', () => {
+  it('is cut off if its lists never end', async () => {
     let sent = 0;
     const endless: List = (call) => {
       const more = () => {
@@ -41,11 +41,11 @@ describe('a machine in maintenance mode that nobody vouches for', () => {
       call.on('drain', more);
       more();
     };
-    await expect(readFrom(endless)).rejects.toThrow(/says more than a machine has to say/);
+    await expect(readFrom(endless)).rejects.toThrow(/exceeds the size limit/);
     expect(sent).toBeLessThan(50_000);
   });
 
-  it('is not heard for longer than its time, however often it says something', async () => {
+  it('times out even if it keeps sending', async () => {
     const dripping: List = (call) => {
       const drip = () => {
         if (call.cancelled || call.destroyed) return;
@@ -64,11 +64,11 @@ describe('a machine in maintenance mode that nobody vouches for', () => {
   });
 
   it.each([
-    ['large', Array.from({ length: 20_000 }, (_, key) => `k${key}: 1`).join('\n'), /says more than a machine/],
-    ['deep', `a: ${'['.repeat(10_000)}`, /not well-formed/],
-    ['of aliases', 'a: &a [1, 1]\nb: &b [*a, *a]\nc: [*b, *b]', /not well-formed/],
-    ['malformed', 'a: "', /not well-formed/],
-  ])('is refused when a resource of its is %s', async (_, yaml, reason) => {
+    ['large', Array.from({ length: 20_000 }, (_, key) => `k${key}: 1`).join('\n'), /exceeds the size limit/],
+    ['deep', `a: ${'['.repeat(10_000)}`, /malformed/],
+    ['full of aliases', 'a: &a [1, 1]\nb: &b [*a, *a]\nc: [*b, *b]', /malformed/],
+    ['malformed', 'a: "', /malformed/],
+  ])('is rejected if one of its resources is %s', async (_, yaml, reason) => {
     const list: List = (call) => {
       call.write(resource(yaml));
       call.end();

@@ -12,7 +12,7 @@ import { trueRandom } from '../testing/true-random.ts';
 import { probeTalosMode } from '../wire/probe-talos-mode.ts';
 import { openReading } from './open-reading.ts';
 
-/** OpenSSL judges certificates by the real time. */
+/** OpenSSL validates certificates against the real clock. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 const ports = { clock, random: trueRandom };
 const address = '127.0.0.1';
@@ -85,7 +85,7 @@ describe('openReading', () => {
     return { address, port: server.port };
   };
 
-  /** A port behind which each connection reaches what `to` names then. */
+  /** A TCP proxy that forwards each connection to the port that `to` returns at that time. */
   const relay = async (to: () => number): Promise<number> => {
     const server = createServer((socket) => {
       const way = connect({ host: address, port: to() });
@@ -106,7 +106,7 @@ describe('openReading', () => {
     servers = [];
   });
 
-  it('reads what a machine in maintenance mode says of itself, without keys', async () => {
+  it('reads a machine in maintenance mode without credentials', async () => {
     expect(await observeTalos(await serve({}))).toEqual({
       fingerprint: expect.stringMatching(/^[A-Za-z0-9+/]{43}=$/) as string,
       address,
@@ -174,10 +174,10 @@ describe('openReading', () => {
       image: { schematic: '0a1b', extensions: ['drbd'] },
       unknown: [
         { fact: 'firmwareMode', why: expect.stringContaining('List') as string },
-        { fact: 'memory', why: 'its SMBIOS lists no module' },
+        { fact: 'memory', why: 'SMBIOS lists no memory modules' },
         { fact: 'neighbours', why: expect.stringContaining('LLDP') as string },
-        { fact: 'processors', why: 'its SMBIOS lists none' },
-        { fact: 'secureBoot', why: 'its Talos tells no security state' },
+        { fact: 'processors', why: 'SMBIOS lists no processors' },
+        { fact: 'secureBoot', why: 'Talos reports no security state' },
       ],
     });
   });
@@ -205,7 +205,7 @@ describe('openReading', () => {
       call.end();
     };
 
-  it('reads where the cables of a machine with Talos 1.15 end, by the name of each switch or else its chassis', async () => {
+  it('reads LLDP neighbors on Talos 1.15, by switch name or else chassis ID', async () => {
     const heard = (id: string, yaml: string) => ({
       type: 'LLDPNeighborStatuses.net.talos.dev',
       id,
@@ -244,23 +244,23 @@ describe('openReading', () => {
     ['bios', ['.', 'acpi', 'dmi']],
     ['uefi', ['.', 'acpi', 'efi']],
     [undefined, ['.']],
-  ])('tells the firmware mode %s by what the kernel shows', async (firmwareMode, names) => {
+  ])('detects firmware mode %s from /sys/firmware', async (firmwareMode, names) => {
     const resources = [...aMachine, security('secureBoot: false\nbootedWithUKI: false\n')];
     const { hardware } = await observeTalos(await serve({ resources, machine: { list: listing(...names) } }));
     expect(hardware?.firmwareMode).toBe(firmwareMode);
     expect(hardware?.secureBoot).toBe(false);
   });
 
-  it('takes nothing for false that the machine does not say', async () => {
+  it('reports a missing fact as unknown, not as false', async () => {
     const { hardware, unknown } = await observeTalos(
       await serve({ resources: [...aMachine, security('selinuxState: x\n')] }),
     );
     expect(hardware).not.toHaveProperty('secureBoot');
-    expect(unknown).toContainEqual({ fact: 'secureBoot', why: 'its Talos does not say' });
+    expect(unknown).toContainEqual({ fact: 'secureBoot', why: 'Talos does not report it' });
   });
 
   it.each(['Processors.hardware', 'MemoryModules.hardware', 'SecurityStates', 'BootedEntries'])(
-    'reads all else of a Talos that has no %s',
+    'reads everything else if Talos lacks %s',
     async (type) => {
       const resources = [...aMachine, ...theHardware, security('secureBoot: false\n')];
       const whole = await observeTalos(await serve({ resources, machine: { list: listing('efi') } }));
@@ -271,7 +271,7 @@ describe('openReading', () => {
     },
   );
 
-  it('sees that a machine in maintenance mode holds META, also when no disk has it any more', async () => {
+  it('detects that a machine in maintenance mode has META open, even if no disk has it any more', async () => {
     const meta = (phase: string) => ({ type: 'VolumeStatuses.block.talos.dev', id: 'META', yaml: `phase: ${phase}\n` });
     const holds = async (phase: string) =>
       (await observeTalos(await serve({ resources: [...aMachine, meta(phase)] }))).holdsMeta;
@@ -279,7 +279,7 @@ describe('openReading', () => {
     expect(await holds('missing')).toBeUndefined();
   });
 
-  it('asks for the hardware once in a boot, and again after the next', async () => {
+  it('reads the hardware once per boot', async () => {
     const resources = [...aMachine, ...theHardware, security('secureBoot: false\nbootedWithUKI: true\n')];
     const before = await observeTalos(await serve({ resources }));
     const later = await serve({ resources: aMachine });
@@ -290,7 +290,7 @@ describe('openReading', () => {
     expect((await observeTalos({ ...later, before: passing })).hardware).not.toHaveProperty('processors');
   });
 
-  it("shows the partitions of an old install, which nobody may take for the machine's own", async () => {
+  it('reports the partitions of a previous install as leftovers, not as the system disk', async () => {
     const old = ['META', 'STATE', 'EPHEMERAL'].map((label, index) =>
       volume(`sda${index + 2}`, `type: partition\nname: xfs\nparent: sda\npartition_label: ${label}\n`),
     );
@@ -303,20 +303,20 @@ describe('openReading', () => {
     ]);
   });
 
-  it('uses the keys when the machine asks for a certificate', async () => {
+  it('uses the credentials if the machine requires a client certificate', async () => {
     const keys = await createAdminKeys({ osCa: authority }, ports);
     const target = await serve({ demandsClientCertificate: true });
     expect(await observeTalos({ ...target, keys })).toMatchObject({ mode: 'configured', version: 'v1.13.9' });
   });
 
-  it('reads a machine in maintenance mode also when there are keys that it does not know', async () => {
+  it('reads a machine in maintenance mode even if credentials are given', async () => {
     const keys = await createAdminKeys({ osCa: authority }, ports);
     const other = await createAuthority({ kind: 'ed25519' }, ports);
     const target = await serve({ authority: other });
     expect(await observeTalos({ ...target, keys })).toMatchObject({ mode: 'maintenance' });
   });
 
-  it('says that a machine which asks for a certificate is not ours when there are no keys, or other ones', async () => {
+  it('reports a configured machine as foreign if the credentials are missing or wrong', async () => {
     const target = await serve({ demandsClientCertificate: true });
     await expect(observeTalos(target)).rejects.toMatchObject({ code: 'talos/configured-by-others', kind: 'operator' });
     const other = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
@@ -324,7 +324,7 @@ describe('openReading', () => {
     await expect(observeTalos({ ...target, keys })).rejects.toMatchObject({ code: 'talos/foreign-certificate' });
   });
 
-  it('looks again later at a machine that takes on its config between the probe and the reading', async () => {
+  it('throws a retryable fault if the machine leaves maintenance mode after the probe', async () => {
     const before = await serve({});
     const after = await serve({ demandsClientCertificate: true });
     const ways = [before.port, after.port];
@@ -335,7 +335,7 @@ describe('openReading', () => {
     });
   });
 
-  it('does not go on with a connection when the address shows another certificate', async () => {
+  it('stops using a connection if the address presents a different certificate', async () => {
     const ports = [await serve({}), await serve({})].map((one) => one.port);
     let now = ports[0] ?? 0;
     const port = await relay(() => now);
@@ -345,12 +345,12 @@ describe('openReading', () => {
     now = ports[1] ?? 0;
     await expect(reading.read(first, {})).rejects.toMatchObject({
       code: 'talos/unreachable',
-      message: expect.stringContaining('another certificate') as string,
+      message: expect.stringContaining('certificate changed') as string,
     });
     reading.close();
   });
 
-  it('does not take a disk for blank that the kernel knows to have a partition, or that nobody has probed', async () => {
+  it('does not report a disk as blank if the kernel sees a partition or it is unprobed', async () => {
     const target = await serve({
       resources: [
         ...aMachine,
@@ -365,7 +365,7 @@ describe('openReading', () => {
     expect(disks.find(({ name }) => name === 'sda')).not.toHaveProperty('isUnprobed');
   });
 
-  it('leaves out what this Talos does not have, and what is not as expected', async () => {
+  it('omits unsupported and malformed resources', async () => {
     const target = await serve({
       unknownTypes: ['SystemInformations.hardware.talos.dev', 'SystemDisks.block.talos.dev'],
       resources: [
@@ -393,10 +393,10 @@ describe('openReading', () => {
   });
 
   it.each([
-    ['is no object', '- a list\n', 'its top'],
-    ['has no size', 'size: many\n', 'size'],
+    ['is not an object', '- a list\n', 'the top level'],
+    ['has an invalid size', 'size: many\n', 'size'],
     ['has a serial that is a number', 'serial: 123\n', 'serial'],
-  ])('does not go on without a disk that %s, lest a selector looks unique', async (_, yaml, place) => {
+  ])('fails on a disk that %s, so that a selector cannot look unique', async (_, yaml, place) => {
     const target = await serve({ resources: [...aMachine, disk('sdz', yaml)] });
     await expect(observeTalos(target)).rejects.toMatchObject({
       code: 'talos/garbled',
@@ -405,7 +405,7 @@ describe('openReading', () => {
   });
 
   it.each(['- a list\n', 'devPath: /dev/sda\n', 'diskID: ""\n'])(
-    'does not take a machine for one without Talos on a disk when it cannot read on which: %j',
+    'does not report a machine as uninstalled if its system disk is unreadable: %j',
     async (yaml) => {
       const others = aMachine.filter(({ type }) => type !== 'SystemDisks.block.talos.dev');
       const resources = [...others, { type: 'SystemDisks.block.talos.dev', id: 'system-disk', yaml }];
@@ -413,14 +413,14 @@ describe('openReading', () => {
     },
   );
 
-  it('knows a link by its alias and its other names, too', async () => {
+  it('reads the alias and alternative names of a link', async () => {
     const yaml = 'type: ether\nhardwareAddr: 52:54:00:00:00:09\nalias: uplink\naltNames: [enx525400000009]\n';
     const { links } = await observeTalos(await serve({ resources: [...aMachine, link('enp9s0', yaml)] }));
     expect(links.find(({ name }) => name === 'enp9s0')?.altNames).toEqual(['uplink', 'enx525400000009']);
     expect(links.find(({ name }) => name === 'enp1s0')).not.toHaveProperty('altNames');
   });
 
-  it('does not take a disk for blank when what was found on it cannot be read', async () => {
+  it('does not report a disk as blank if its discovered volume is unreadable', async () => {
     const found = (yaml: string) => ({ type: 'DiscoveredVolumes.block.talos.dev', id: 'sdc', yaml });
     const sdc = disk('sdc', 'dev_path: /dev/sdc\nsize: 1000\ntransport: sas\n');
     const seen = async (yaml: string) => {
@@ -430,7 +430,7 @@ describe('openReading', () => {
     expect([await seen('name: ""\n'), await seen('name: 7\n')]).toEqual([false, true]);
   });
 
-  it('waits for a machine that is not there, and for one that does not speak TLS', async () => {
+  it('throws a retryable fault for a closed port or a peer without TLS', async () => {
     const unreachable = { code: 'talos/unreachable', kind: 'environment' };
     await expect(observeTalos({ address, port: 1 })).rejects.toMatchObject(unreachable);
     const plain = createServer((socket) => socket.end('220 hello\r\n'));
@@ -440,7 +440,7 @@ describe('openReading', () => {
     await expect(observeTalos({ address, port })).rejects.toMatchObject(unreachable);
   });
 
-  it('gives up at the deadline on a machine that accepts and stays silent, and at once at the signal', async () => {
+  it('fails at the deadline if the peer accepts but never responds, and at once on abort', async () => {
     const silent = createServer(() => undefined);
     servers.push(silent);
     await new Promise<void>((resolve) => silent.listen(0, address, resolve));

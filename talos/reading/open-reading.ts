@@ -10,29 +10,29 @@ import { probeTalosMode } from '../wire/probe-talos-mode.ts';
 import { talosConfiguredByOthers, talosUnreachable } from '../wire/talos-faults.ts';
 import { readMachine } from './read-machine.ts';
 
-/** A connection to a machine whose mode is known, over which it is read again and again. */
+/** A connection for repeatedly reading a machine whose mode is known. */
 export interface TalosReading {
   /**
-   * Reads it now. `before`, an earlier reading: what cannot change within a boot is taken from it when it is of the same
-   * boot. Any fault means that this connection has seen its day: a machine that has changed its mode or its certificate
-   * needs another.
+   * Reads the machine. Facts that are constant within a boot are reused from `before` if it is from the same boot.
+   * After any fault, discard this connection: a machine whose mode or certificate changed needs a new one.
    */
   read(before: TalosObservation | undefined, options: { signal?: AbortSignal }): Promise<TalosObservation>;
   close(): void;
 }
 
 /**
- * Finds out which mode the machine is in, and connects accordingly: keys are used only when the machine asks for a
- * certificate, so that the same call serves before and after its installation. What a Talos version does not have is
- * absent from the readings. Faults, also of each reading: `talos/unreachable` and its like while it boots;
- * `talos/configured-by-others` when it wants a certificate and there are no keys, `talos/foreign-certificate` when there
- * are but the machine is of another cluster.
+ * Detects the machine's mode and connects accordingly. Credentials are used only if the machine requires a client
+ * certificate, so the same call works before and after the install. Facts that a Talos version lacks are omitted.
+ *
+ * This call and each read can throw `talos/unreachable` and similar faults while the machine boots,
+ * `talos/configured-by-others` if a certificate is required and there are no credentials, and
+ * `talos/foreign-certificate` if the machine belongs to another cluster.
  */
 export async function openReading(target: TalosTarget, options: { signal?: AbortSignal }): Promise<TalosReading> {
   const { keys, ...where } = target;
   const mode = await probeTalosMode(where, options);
   if (mode === 'configured' && keys === undefined) throw talosConfiguredByOthers({ at: hostAndPort(where) });
-  // Nobody vouches for a machine in maintenance mode; but all that is read is of the one that showed this certificate.
+  // A machine in maintenance mode cannot be authenticated, but pinning ties all reads to the certificate it presented.
   const shown = mode === 'maintenance' ? await probeCertificate(where, options) : undefined;
   const client = connectTalos({
     ...where,
@@ -41,12 +41,12 @@ export async function openReading(target: TalosTarget, options: { signal?: Abort
   });
   const identity = shown === undefined ? {} : { fingerprint: shown.fingerprint };
   let isFresh = true;
-  /** A connection outlives the certificate that it began with, and somebody else may have come to the address. */
+  /** Probes the certificate again: a connection outlives it, and another machine may have taken over the address. */
   const ensureShown = async (readOptions: { signal?: AbortSignal }) => {
     const isKnown = isFresh || shown === undefined;
     isFresh = false;
     if (isKnown || (await probeCertificate(where, readOptions)).fingerprint === shown.fingerprint) return;
-    throw talosUnreachable({ at: hostAndPort(where), call: 'a reading', reason: 'it shows another certificate now' });
+    throw talosUnreachable({ at: hostAndPort(where), call: 'a resource read', reason: 'its certificate changed' });
   };
   return {
     async read(before, readOptions) {
@@ -59,9 +59,13 @@ export async function openReading(target: TalosTarget, options: { signal?: Abort
         ]);
         return { address: target.address, mode, ...identity, ...machine, ...meta };
       } catch (fault) {
-        // Between the probe and the reading it took on its config: the next observation sees that.
+        // The machine received its config between the probe and the read. The next observation will detect that.
         if (mode === 'maintenance' && isFault(fault, 'talos/certificate-required')) {
-          throw talosUnreachable({ at: hostAndPort(where), call: 'a reading', reason: 'it left maintenance mode' });
+          throw talosUnreachable({
+            at: hostAndPort(where),
+            call: 'a resource read',
+            reason: 'it left maintenance mode',
+          });
         }
         throw fault;
       }

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { decodeEfiText, isOtherNext } from './read-boot-entries.ts';
 
 describe('decodeEfiText', () => {
-  it('reads the name behind the attributes of an EFI variable', () => {
+  it('decodes the name after the attributes of an EFI variable', () => {
     const name = Buffer.from('Talos-v1.13.9.efi\0', 'utf16le');
     expect(decodeEfiText(Buffer.concat([Buffer.from([7, 0, 0, 0]), name]))).toBe('Talos-v1.13.9.efi');
   });
 });
 
 describe('isOtherNext', () => {
-  it('says nothing where one of the two is not known', () => {
+  it('reports no difference if either entry is unknown', () => {
     expect(isOtherNext({ booted: 'Talos-v1.13.8.efi' })).toBe(false);
     expect(isOtherNext({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.9.efi' })).toBe(true);
   });

@@ -4,23 +4,25 @@ import { listPresent } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
 import type { CallOptions } from '../wire/call-end.ts';
 
-/** Which of its two systems a machine starts, by the names of their boot entries: `Talos-v1.13.9.efi`. */
+/** A machine's A/B boot entries, by name, such as `Talos-v1.13.9.efi`. */
 export interface BootEntries {
-  /** The one that runs; absent before Talos 1.11 and without UEFI. */
+  /** The running entry. Absent before Talos 1.11 and without UEFI. */
   readonly booted?: string;
-  /** The one that the boot loader takes next; absent without UEFI, where nobody can tell. */
+  /** The entry that the bootloader will boot next. Absent without UEFI, where it cannot be read. */
   readonly next?: string;
-  /** The one to go back to, kept until a new system has been running and ready once (META key 6). */
+  /** The fallback entry (META key 6). Talos keeps it until the new version has been running and ready once. */
   readonly fallback?: string;
 }
 
-/** systemd-boot's own variable (systemd, `LoaderEntryDefault`): the only thing that changes before the reboot of an upgrade. */
+/**
+ * systemd-boot's `LoaderEntryDefault` variable, the only visible change between an upgrade's install and its reboot.
+ */
 const nextEntryPath = '/sys/firmware/efi/efivars/LoaderEntryDefault-4a67b082-0a4c-41cf-b6c7-440b29bb8c4f';
-/** META key of the entry to go back to. */
+/** META key of the fallback entry. */
 export const fallbackKey = 6;
 const upgradeKey = `0x0${fallbackKey}`;
 
-/** Reads them now, with our keys. Faults of talos-faults.ts. */
+/** Reads the boot entries. Needs credentials. Throws the faults in talos-faults.ts. */
 export async function readBootEntries(
   client: Pick<TalosClient, 'cosiList' | 'readFile'>,
   options: CallOptions = {},
@@ -48,10 +50,10 @@ async function readNext(client: Pick<TalosClient, 'readFile'>, options: CallOpti
   }
 }
 
-/** Four bytes of attributes, then UTF-16 with a zero at its end (Linux, efivarfs; UEFI 2.10 section 8.2). */
+/** Decodes four attribute bytes followed by NUL-terminated UTF-16 (Linux efivarfs; UEFI 2.10 section 8.2). */
 export const decodeEfiText = (variable: Uint8Array): string =>
   Buffer.from(variable.subarray(4)).toString('utf16le').replace(/\0.*$/s, '');
 
-/** Whether the next boot takes another system than the one that runs. Firmware may change the case of a name. */
+/** Whether the next boot entry differs from the running one. Ignores case, which firmware may change. */
 export const isOtherNext = ({ booted, next }: BootEntries): boolean =>
   booted !== undefined && next !== undefined && booted.toLowerCase() !== next.toLowerCase();

@@ -4,8 +4,8 @@ import type { TalosClient } from '../client/talos-client.ts';
 import type { CallOptions } from '../wire/call-end.ts';
 
 /**
- * The partition that has to be wiped for etcd to have no data: EPHEMERAL, or one of its own, which clusters may have that were made
- * with Talos 1.14 or newer (Talos, internal/integration/api/etcd-recover.go).
+ * Returns the partition to wipe to remove etcd's data: EPHEMERAL, or the dedicated ETCD partition that clusters created
+ * with Talos 1.14 or later may have (see internal/integration/api/etcd-recover.go in Talos).
  */
 export async function readEtcdPartition(
   client: Pick<TalosClient, 'cosiList'>,

@@ -20,7 +20,7 @@ export interface HardwareReading {
   readonly unknown: readonly UnknownFact[];
 }
 
-/** Faults that say something of the connection, not of the one thing that was asked for. */
+/** Fault codes that concern the connection rather than an individual request. */
 export const ofTheConnection: ReadonlySet<string> = new Set([
   'talos/unreachable',
   'talos/cancelled',
@@ -33,8 +33,8 @@ export const ofTheConnection: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Reads what does not change while a machine is up. What its Talos does not have, refuses or garbles is unknown, with
- * the reason, and everything else is told all the same. Faults: those of the connection.
+ * Reads the facts that are constant within a boot. A fact that Talos lacks, refuses or returns malformed is reported as
+ * unknown, with the reason, and the rest are still returned. Throws only connection faults.
  */
 export async function readHardware(
   client: TalosClient,
@@ -58,25 +58,21 @@ export async function readHardware(
     attempt(
       'processors',
       async () => nonEmpty((await list(kinds.processors))?.flatMap(processorOf)),
-      'its SMBIOS lists none',
+      'SMBIOS lists no processors',
     ),
     attempt(
       'memory',
       async () => nonEmpty((await list(kinds.memoryModules))?.flatMap(moduleOf)),
-      'its SMBIOS lists no module',
+      'SMBIOS lists no memory modules',
     ),
-    attempt(
-      'secureBoot',
-      async () => (await list(kinds.securityStates))?.[0]?.spec,
-      'its Talos tells no security state',
-    ),
+    attempt('secureBoot', async () => (await list(kinds.securityStates))?.[0]?.spec, 'Talos reports no security state'),
     attempt(
       'image',
       async () => {
         const statuses = await list(kinds.extensionStatuses);
         return statuses === undefined ? undefined : imageOf(statuses);
       },
-      'its Talos lists no extensions',
+      'Talos lists no extensions',
     ),
     list(kinds.bootedEntries).catch((thrown: unknown) => {
       if (!(thrown instanceof Fault) || ofTheConnection.has(thrown.code)) throw thrown;
@@ -86,10 +82,10 @@ export async function readHardware(
   const isUefi = security?.secureBoot === true || security?.bootedWithUKI === true || (bootedEntries?.length ?? 0) > 0;
   const firmwareMode = isUefi
     ? 'uefi'
-    : await attempt('firmwareMode', () => firmwareModeOf(client, options), 'its /sys/firmware cannot be listed');
-  if (system === undefined) unknown.push({ fact: 'system', why: 'the board has no system information (SMBIOS)' });
+    : await attempt('firmwareMode', () => firmwareModeOf(client, options), '/sys/firmware cannot be listed');
+  if (system === undefined) unknown.push({ fact: 'system', why: 'the board has no SMBIOS system information' });
   if (security !== undefined && security.secureBoot === undefined) {
-    unknown.push({ fact: 'secureBoot', why: 'its Talos does not say' });
+    unknown.push({ fact: 'secureBoot', why: 'Talos does not report it' });
   }
   return {
     hardware: {
@@ -105,8 +101,8 @@ export async function readHardware(
 }
 
 /**
- * The kernel shows a folder `efi` when firmware handed over by UEFI, and others in any case: a listing with none of them
- * tells nothing. Talos before 1.13 lists no files in maintenance mode.
+ * Detects UEFI by the presence of /sys/firmware/efi. Other entries always exist, so an empty listing is inconclusive.
+ * Talos before 1.13 cannot list files in maintenance mode.
  */
 async function firmwareModeOf(client: TalosClient, options: CallOptions): Promise<'uefi' | 'bios' | undefined> {
   const found = new Set<string>();

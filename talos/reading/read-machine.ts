@@ -13,9 +13,9 @@ import { stageOf } from './read-stage.ts';
 import { withSwitchPorts } from './read-switch-ports.ts';
 
 /**
- * What a machine says of itself now, by its resources. `before`, an earlier reading: what cannot change within a boot is
- * taken from it when it is of the same boot. What this Talos does not have is absent; a disk, a block device or an
- * installation that cannot be read is the fault `talos/garbled`.
+ * Reads a machine's current state from its resources. Facts that are constant within a boot are reused from `before` if
+ * it is from the same boot, and unsupported ones are omitted. Throws `talos/garbled` if a disk, a block device or the
+ * system disk cannot be parsed.
  */
 export async function readMachine(
   client: TalosClient,
@@ -36,7 +36,7 @@ export async function readMachine(
     list(kinds.versions),
   ]);
   const uuid = information[0]?.spec.uuid?.toLowerCase();
-  // A board without SMBIOS has no system information; the version is described anew at each boot too.
+  // A board without SMBIOS has no system information, but the version resource is also recreated on each boot.
   const bootMark = information[0]?.created ?? version[0]?.created ?? '';
   const inventory = await inventoryOf(client, { bootMark, before, system: systemOf(information[0]) }, options);
   const stage = stageOf(status[0], version[0]);
@@ -73,13 +73,13 @@ export async function readMachine(
   };
 }
 
-/** Absent where nothing was recognised. */
+/** Omits the layout if nothing was recognized. */
 function layoutOn(disk: string, volumes: Parameters<typeof layoutOf>[1]): Pick<Disk, 'layout'> {
   const layout = layoutOf(disk, volumes);
   return layout.length === 0 ? {} : { layout };
 }
 
-/** What does not change within a boot, read once of each. */
+/** Returns the facts that are constant within a boot, reading them once per boot. */
 async function inventoryOf(
   client: TalosClient,
   {
@@ -97,7 +97,7 @@ async function inventoryOf(
   return readHardware(client, system, options);
 }
 
-/** As `readAll`, of a kind that every Talos has. Fault `talos/not-supported`. */
+/** Like `readAll`, for a kind that every Talos version has. Throws `talos/not-supported` otherwise. */
 async function listEvery<Spec extends z.ZodType>(
   client: TalosClient,
   kind: TypedKind<Spec>,
@@ -109,8 +109,8 @@ async function listEvery<Spec extends z.ZodType>(
 }
 
 /**
- * All resources of a kind; `undefined` when this Talos has no such kind. Fault `talos/garbled` for one that cannot be
- * read: it must not look as if it were not there.
+ * Lists all resources of a kind, or returns `undefined` if this Talos version lacks it. Throws `talos/garbled` if one
+ * cannot be parsed, so that it does not look absent.
  */
 async function readAll<Spec extends z.ZodType>(
   client: TalosClient,
@@ -126,7 +126,7 @@ async function readAll<Spec extends z.ZodType>(
 
 const noMac = parseMac('00:00:00:00:00:00');
 
-/** Which machine is at the other end of this very connection: the addresses of its network cards. */
+/** Reads the physical MAC addresses, which identify the machine at the other end of this connection. */
 export async function readMacs(
   client: Pick<TalosClient, 'cosiList'>,
   options: CallOptions,
@@ -137,7 +137,7 @@ export async function readMacs(
 
 type LinkResource = TypedResource<z.output<typeof kinds.linkStatuses.spec>>;
 
-/** Talos' own rule for a physical link: Ethernet, and of no software kind. A bond shows its own MAC in `hardwareAddr`. */
+/** A link is physical, as in Talos, if it is Ethernet and has no virtual kind. A bond has its MAC in `hardwareAddr`. */
 function linkOf({ id, spec }: LinkResource, all: readonly LinkResource[]): Link[] {
   const mac = [spec.permanentAddr, spec.hardwareAddr]
     .map((address) => parseMac(address ?? ''))
@@ -146,7 +146,7 @@ function linkOf({ id, spec }: LinkResource, all: readonly LinkResource[]): Link[
   const { linkState, operationalState, speedMbit = 0, driver, busPath, vendor, product, mtu } = spec;
   const duplex = spec.duplex?.toLowerCase();
   const altNames = [...(spec.alias === undefined ? [] : [spec.alias]), ...spec.altNames];
-  // The kernel says -1 for an unknown speed, in 32 bits without a sign.
+  // The kernel reports an unknown speed as -1, which arrives as an unsigned 32-bit value.
   const hasSpeed = speedMbit > 0 && speedMbit < 0x7fffffff;
   return [
     {
@@ -155,7 +155,7 @@ function linkOf({ id, spec }: LinkResource, all: readonly LinkResource[]): Link[
       isUp: linkState || operationalState === 'up',
       isPhysical: spec.type === 'ether' && spec.kind === '',
       ...(hasSpeed ? { speedMbit } : {}),
-      // Without a speed it is what Go writes for nothing: Half.
+      // Without a speed, duplex is just Go's zero value, Half.
       ...(hasSpeed && (duplex === 'full' || duplex === 'half') ? { duplex } : {}),
       ...(driver === undefined ? {} : { driver }),
       ...(busPath === undefined ? {} : { busPath }),
@@ -163,7 +163,7 @@ function linkOf({ id, spec }: LinkResource, all: readonly LinkResource[]): Link[
       ...(product === undefined ? {} : { product }),
       ...(mtu === 0 ? {} : { mtu }),
       ...(altNames.length === 0 ? {} : { altNames }),
-      // Every link has the keys of a bond, with nothing in them.
+      // Links that are not bonds also have the bond fields, but empty.
       ...(spec.kind === 'bond' && spec.bondMaster?.mode !== undefined
         ? { bond: { mode: spec.bondMaster.mode, ports: portsOf(spec.index, all) } }
         : {}),
@@ -176,12 +176,12 @@ const portsOf = (bond: number, all: readonly LinkResource[]): readonly string[] 
 
 type DiskResource = TypedResource<z.output<typeof kinds.disks.spec>>;
 
-/** Leaves out optical drives, and what only looks like a disk: loop devices, device mapper, RAM. */
+/** Excludes optical drives, and loop, device mapper and RAM devices. */
 const isDisk = ({ id, spec }: DiskResource): boolean => !spec.cdrom && !/^(loop|dm-|zram|ram|sr)\d/.test(id);
 
 function diskOf({ id, spec }: DiskResource): Omit<Disk, 'signatures'> {
   const { dev_path: path = `/dev/${id}`, size, model, serial, wwid, transport, rotational, readonly } = spec;
-  // A SATA disk has two: `ata-1`, and `ata-1.0`, which tells it from others behind that port.
+  // A SATA disk has two links, `ata-1` and `ata-1.0`. Only the second is unique behind the port.
   const slot = spec.symlinks
     .flatMap((link) => /^\/dev\/disk\/by-path\/([\w:.-]{1,200})$/.exec(link)?.[1] ?? [])
     .toSorted()

@@ -5,10 +5,10 @@ import { listPresent, type TypedResource } from '../client/resources/typed-resou
 import type { TalosClient } from '../client/talos-client.ts';
 import type { CallOptions } from '../wire/call-end.ts';
 
-/** What a configured machine does, and which Talos it runs. */
+/** The stage, readiness and Talos version of a configured machine. */
 export type MachineStage = Pick<TalosObservation, 'stage' | 'isReady' | 'unmetConditions' | 'version'>;
 
-/** Reads only that, in two calls: for a look at many machines at once. Faults of talos-faults.ts. */
+/** Reads only the stage, in two calls, for polling many machines at once. Throws the faults in talos-faults.ts. */
 export async function readStage(
   client: Pick<TalosClient, 'cosiList'>,
   options: CallOptions = {},

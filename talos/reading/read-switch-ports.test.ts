@@ -21,7 +21,7 @@ const read = (fault: Fault) =>
     {},
   );
 
-it('tells the rest of a machine that refuses to tell its neighbours, and not those that it had before', async () => {
+it('keeps the other facts and drops stale neighbors if the machine refuses to list them', async () => {
   const fault = talosForbidden(call);
   expect(await read(fault)).toEqual({
     hardware: { system: { vendor: 'Supermicro' } },
@@ -29,6 +29,6 @@ it('tells the rest of a machine that refuses to tell its neighbours, and not tho
   });
 });
 
-it('fails when the machine is gone', async () => {
+it('fails if the machine is unreachable', async () => {
   await expect(read(talosUnreachable(call))).rejects.toMatchObject({ code: 'talos/unreachable' });
 });

@@ -9,15 +9,15 @@ import { ofTheConnection } from './read-hardware.ts';
 type Inventory = Pick<TalosObservation, 'hardware' | 'image' | 'unknown'>;
 
 const fact = 'neighbours';
-const deaf = 'Talos before 1.15 tells nothing of LLDP';
+const deaf = 'Talos before 1.15 does not report LLDP neighbors';
 
-/** A machine can be installed and upgraded without anybody knowing where its cables end. */
+/** Turns a fault into a reason, unless the connection failed. LLDP data is not needed to install or upgrade. */
 function whyNot(thrown: unknown): string {
   if (!(thrown instanceof Fault) || ofTheConnection.has(thrown.code)) throw thrown;
   return thrown.message;
 }
 
-/** An inventory with what switches have said on each link. They speak every half minute, and cables are moved: it is read each time. */
+/** Adds LLDP neighbors to an inventory. Never cached: switches advertise every 30 s, and cables get moved. */
 export async function withSwitchPorts(
   inventory: Inventory,
   { client, version }: { readonly client: Pick<TalosClient, 'cosiList'>; readonly version: string },

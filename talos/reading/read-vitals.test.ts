@@ -36,7 +36,7 @@ const vitalsOf = (resources: Readonly<Record<string, readonly CosiResource[]>>, 
   });
 
 describe('readVitals', () => {
-  it('says of each static pod why it is not ready, also of one that the kubelet does not know of', async () => {
+  it('reports why each static pod is not ready, including one unknown to the kubelet', async () => {
     const { staticPods } = await vitalsOf({
       StaticPods: ['etcd', 'api', 'job', 'late', 'lost'].map(pod),
       StaticPodStatuses: [
@@ -52,11 +52,11 @@ describe('readVitals', () => {
       { name: 'kube-system/api', problem: 'is not ready: probe failed' },
       { name: 'kube-system/job' },
       { name: 'kube-system/late', problem: 'is Pending' },
-      { name: 'kube-system/lost', problem: 'its kubelet has not started it' },
+      { name: 'kube-system/lost', problem: 'has not been started by the kubelet' },
     ]);
   });
 
-  it('says why a container of a static pod does not run, such as an image that cannot be pulled', async () => {
+  it('reports why a static pod container is waiting, such as a failed image pull', async () => {
     const waiting = { reason: 'ImagePullBackOff', message: 'Back-off pulling image "a/b:v1"' };
     const { staticPods } = await vitalsOf({
       StaticPods: [pod('api')],
@@ -69,25 +69,25 @@ describe('readVitals', () => {
     ]);
   });
 
-  it('takes the status of a pod for no other one whose name its own begins with', async () => {
+  it('does not match a pod status to another pod whose name is a prefix', async () => {
     const { staticPods } = await vitalsOf({
       StaticPods: ['etcd', 'etcd-backup'].map(pod),
       StaticPodStatuses: [resource('kube-system/etcd-backup-node-1', ready('True'))],
     });
     expect(staticPods).toEqual([
-      { name: 'kube-system/etcd', problem: 'its kubelet has not started it' },
+      { name: 'kube-system/etcd', problem: 'has not been started by the kubelet' },
       { name: 'kube-system/etcd-backup' },
     ]);
   });
 
-  it('says how the image of a kubelet comes that prepares, and since when, and why it did not yet', async () => {
+  it('reports the image pull of a Preparing kubelet with its start time and last error', async () => {
     expect(await vitalsOf({}, 'Preparing')).toMatchObject({
-      kubeletPull: 'pulls ghcr.io/siderolabs/kubelet:v1.36.3 since 07:47:03Z; last error: no route to host',
+      kubeletPull: 'pulling ghcr.io/siderolabs/kubelet:v1.36.3 since 07:47:03Z; last error: no route to host',
     });
     expect(await vitalsOf({})).not.toHaveProperty('kubeletPull');
   });
 
-  it('quotes what Talos diagnoses, with where to read more', async () => {
+  it('quotes Talos diagnostics with their documentation link', async () => {
     const diagnosis = { message: 'two networks overlap', details: ['10.0.0.0/24', '10.0.0.0/16'] };
     const { diagnostics } = await vitalsOf({ Diagnostics: [resource('address-overlap', diagnosis)] });
     expect(diagnostics).toEqual([
@@ -95,7 +95,7 @@ describe('readVitals', () => {
     ]);
   });
 
-  it('is empty of what this Talos does not have', async () => {
+  it('omits what this Talos version does not support', async () => {
     expect(await vitalsOf({})).toMatchObject({ services: [{ id: 'kubelet' }], staticPods: [], diagnostics: [] });
   });
 });

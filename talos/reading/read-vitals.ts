@@ -8,22 +8,22 @@ import { describePull } from './describe-pull.ts';
 export interface StaticPod {
   /** `kube-system/kube-apiserver`. */
   readonly name: string;
-  /** Why it is not ready, in words; absent when it is. */
+  /** Why it is not ready, for display. Absent if it is ready. */
   readonly problem?: string;
 }
 
-/** What a configured machine says of what runs on it, beside its stage and conditions. */
+/** The health of a configured machine's services and static pods. */
 export interface Vitals {
   readonly services: readonly TalosService[];
-  /** What its kubelet waits for, in words, while the image of that is fetched. */
+  /** Describes the kubelet's image pull while it is in progress. */
   readonly kubeletPull?: string;
-  /** Each that the machine is to run, whether its kubelet knows of it yet or not. */
+  /** Every static pod that should run, whether or not the kubelet knows it yet. */
   readonly staticPods: readonly StaticPod[];
-  /** What Talos has found wrong by itself, such as two networks that overlap. */
+  /** Problems that Talos diagnosed, such as overlapping subnets. */
   readonly diagnostics: readonly string[];
 }
 
-/** Reads them now, with our keys; what a Talos does not have is empty. Faults of talos-faults.ts. */
+/** Reads the health data; unsupported parts are empty. Needs credentials. Throws the faults in talos-faults.ts. */
 export async function readVitals(
   client: Pick<TalosClient, 'services' | 'cosiList' | 'dmesg'>,
   options: CallOptions = {},
@@ -45,7 +45,7 @@ export async function readVitals(
     ...(kubeletPull === undefined ? {} : { kubeletPull }),
     staticPods: names.map((name) => {
       const status = statusOf.get(name);
-      const problem = status === undefined ? 'its kubelet has not started it' : problemOf(status);
+      const problem = status === undefined ? 'has not been started by the kubelet' : problemOf(status);
       return { name, ...(problem === undefined ? {} : { problem }) };
     }),
     diagnostics: diagnostics.map(({ id, spec: { message = '', details } }) => {
@@ -55,22 +55,25 @@ export async function readVitals(
   };
 }
 
-/** The kubelet puts the name of its node behind that of the pod, and both may hold dashes: `etcd` and `etcd-backup`. */
+/**
+ * Finds the pod for a status ID of the form `POD-NODE`. Takes the longest match, because both names may contain dashes:
+ * `etcd` and `etcd-backup`.
+ */
 const podOf = (statusId: string, pods: readonly string[]): string | undefined =>
   pods.filter((pod) => statusId.startsWith(`${pod}-`)).reduce<string | undefined>(longest, undefined);
 
 const longest = (one: string | undefined, other: string): string =>
   one !== undefined && one.length > other.length ? one : other;
 
-/** One that has ended well has nothing to be ready for. */
+/** Describes why a pod is not ready. A pod that has succeeded need not be ready. */
 function problemOf({
   phase,
   conditions,
   containerStatuses,
 }: z.output<typeof kinds.staticPodStatuses.spec>): string | undefined {
   if (phase === 'Succeeded') return undefined;
-  if (phase === undefined) return 'its kubelet does not say how it is';
-  // Such as an image that cannot be pulled.
+  if (phase === undefined) return 'has no phase in its kubelet status';
+  // For example, an image that cannot be pulled.
   const waiting = containerStatuses.find(({ state }) => state?.waiting !== undefined)?.state?.waiting;
   const why = [waiting?.reason, waiting?.message].filter((part) => part !== undefined).join(': ');
   if (phase !== 'Running' || why !== '') return `is ${phase}${why === '' ? '' : `: ${why}`}`;

@@ -6,7 +6,7 @@ import { renderWork, WorkLog } from './work-log.ts';
 
 const here = dirname(fileURLToPath(import.meta.url));
 
-/** Lines of the console of a machine with Talos v1.13.9, as its API would give them, up to the first that holds `until`. */
+/** Feeds recorded Talos v1.13.9 console lines in the API's format, up to the first that contains `until`. */
 function hear(file: string, until?: string): WorkLog {
   const log = new WorkLog();
   for (const line of readFileSync(join(here, '../testdata/consoles', file), 'utf8').split('\n')) {
@@ -18,19 +18,19 @@ function hear(file: string, until?: string): WorkLog {
   return log;
 }
 
-describe('the log of a machine', () => {
-  it('says which image it fetches, since when, and how far it is', () => {
+describe('kernel log of a machine', () => {
+  it('reports the image being pulled, its start time and its progress', () => {
     const { now } = hear('failed-install.txt', '(34.53%)');
-    expect(renderWork(now!)).toBe('pulls ghcr.io/siderolabs/installer:v1.13.9 since 06:48:44Z (30 %)');
+    expect(renderWork(now!)).toBe('pulling ghcr.io/siderolabs/installer:v1.13.9 since 06:48:44Z (30 %)');
   });
 
-  it('says why an image does not come, and goes on saying so while it is tried again', () => {
+  it('keeps reporting the pull error during retries', () => {
     const { now } = hear('failed-install.txt', 'retrying error');
-    expect(now).toMatchObject({ what: 'pulls ghcr.io/siderolabs/installer:v1.13.9', since: '06:48:44Z' });
+    expect(now).toMatchObject({ what: 'pulling ghcr.io/siderolabs/installer:v1.13.9', since: '06:48:44Z' });
     expect(now?.lastError).toMatch(/archive\/tar: invalid tar header$/);
   });
 
-  it('keeps why an install failed, without names nobody knows and the noise of shutting down', () => {
+  it('keeps the cause of a failed install, without DNS errors or shutdown noise', () => {
     const { lastWords, isInstalled } = hear('failed-install.txt');
     expect(lastWords.join('\n')).toMatch(
       /06:59:20 Error: failed to format partitions: .*"mkfs\.vfat": executable file not found/,
@@ -40,14 +40,14 @@ describe('the log of a machine', () => {
     expect(isInstalled).toBe(false);
   });
 
-  it('tells etcd’s image from the others that are fetched at the same time', () => {
+  it('distinguishes the etcd image from concurrent pulls', () => {
     const log = hear('etcd-image.txt', 'failed to resolve reference');
     expect(renderWork(log.pullOf('/etcd:')!)).toMatch(
-      /^pulls registry\.k8s\.io\/etcd:v3\.6\.12 since 06:41:42Z; last error: .*connection reset by peer/,
+      /^pulling registry\.k8s\.io\/etcd:v3\.6\.12 since 06:41:42Z; last error: .*connection reset by peer/,
     );
   });
 
-  it('knows that the installer is through before the machine reboots into what it wrote', () => {
+  it('detects a finished install before the machine reboots', () => {
     expect(hear('good-install.txt', 'installation of v1.13.8 complete').isInstalled).toBe(false);
     expect(hear('good-install.txt', 'install successful').isInstalled).toBe(true);
   });

@@ -1,12 +1,12 @@
 import { LineSplitter } from '../client/line-splitter.ts';
 
-/** What a machine does, in the words of its own log. */
+/** A machine's current activity, according to its kernel log. */
 export interface Work {
-  /** `pulls ghcr.io/siderolabs/installer:v1.13.9`, the name of a task, or what the installer says. */
+  /** `pulling ghcr.io/siderolabs/installer:v1.13.9`, a task name, or a line of installer output. */
   readonly what: string;
-  /** By the clock of the machine, such as `07:47:03Z`. */
+  /** Start time by the machine's clock, such as `07:47:03Z`. */
   readonly since?: string;
-  /** In percent, rounded to ten. */
+  /** Percent, rounded down to a multiple of ten. */
   readonly progress?: number;
   /** Why the last attempt failed. */
   readonly lastError?: string;
@@ -17,7 +17,7 @@ type Entry =
   | { readonly kind: 'does' | 'fails'; readonly says: string }
   | { readonly kind: 'installed' | 'ends' };
 
-/** What single lines tell, as Talos 1.11 to 1.14 and their installers write them; the first that fits counts. */
+/** Patterns for the log lines of Talos 1.11 to 1.14 and their installers. The first match wins. */
 const meanings: readonly (readonly [RegExp, (parts: readonly string[]) => Entry])[] = [
   [
     /^\[talos\] pulling image (\S+): (?:.*\((\d+)(?:\.\d+)?%\))?/,
@@ -37,8 +37,8 @@ const meanings: readonly (readonly [RegExp, (parts: readonly string[]) => Entry]
 ];
 
 /**
- * What says nothing of an install that failed: controllers and services that go on beside it, names that nobody knows in a rack
- * without a way out, audit, ordinary words of the kernel and of containerd, and how the installer is to be called.
+ * Lines that do not help explain a failed install: unrelated controllers and services, DNS errors in an offline rack,
+ * audit records, routine kernel and containerd messages, and the installer's usage text.
  */
 const noise: readonly RegExp[] = [
   /"component": ?"/,
@@ -52,16 +52,16 @@ const noise: readonly RegExp[] = [
 
 const keptLines = 15;
 
-/** Reads the log of one boot of a machine, line by line. */
+/** Parses the kernel log of one boot, line by line. */
 export class WorkLog {
   #now: Work | undefined;
-  /** By image: several are fetched at the same time. */
+  /** Keyed by image, since several are pulled concurrently. */
   readonly #pulls = new Map<string, Work>();
   #kept: string[] = [];
   #isInstalled = false;
   #isOver = false;
 
-  /** All that comes of `dmesg`, until it ends. */
+  /** Consumes a `dmesg` stream until it ends. */
   async listen(pieces: AsyncIterable<Uint8Array>): Promise<void> {
     const decoder = new TextDecoder();
     const lines = new LineSplitter((line) => this.hear(line));
@@ -69,12 +69,12 @@ export class WorkLog {
     lines.end();
   }
 
-  /** One line as `dmesg` of the Talos API gives it: `user: warning: [2026-12-17T07:00:03.476Z]: [talos] …`. */
+  /** Consumes one line in the Talos API's `dmesg` format: `user: warning: [2026-12-17T07:00:03.476Z]: [talos] …`. */
   hear(line: string): void {
     const [, facility, level, stamp, text = ''] = /^(?:(\w+): +(\w+): \[([^\]]+)\]: )?(.*)$/.exec(line) ?? [];
     const time = /T(\d\d:\d\d:\d\d)/.exec(stamp ?? '')?.[1];
     const isOfKernel = facility === 'kern' && !['emerg', 'alert', 'crit', 'err'].includes(level ?? '');
-    // What comes after the end of the install is the machine on its way to the next boot.
+    // Lines after the install sequence has ended are shutdown noise.
     if (!this.#isOver && !isOfKernel && !noise.some((form) => form.test(text))) {
       this.#kept = [...this.#kept, time === undefined ? text : `${time} ${text}`].slice(-keptLines);
     }
@@ -86,22 +86,22 @@ export class WorkLog {
     }
   }
 
-  /** What it does now. */
+  /** The current activity. */
   get now(): Work | undefined {
     return this.#now;
   }
 
-  /** The last lines that may say why an install failed, with their time. */
+  /** The last timestamped lines that may explain a failed install. */
   get lastWords(): readonly string[] {
     return this.#kept;
   }
 
-  /** The installer is through; what follows is the reboot into what it wrote. */
+  /** The installer has finished, and the machine will reboot into the installed system. */
   get isInstalled(): boolean {
     return this.#isInstalled;
   }
 
-  /** How it gets on with an image whose name holds this text. */
+  /** Returns the pull progress of the first image whose name contains this text. */
   pullOf(name: string): Work | undefined {
     return this.#pulls.entries().find(([image]) => image.includes(name))?.[1];
   }
@@ -110,7 +110,7 @@ export class WorkLog {
     switch (entry.kind) {
       case 'pulls': {
         const { image, progress } = entry;
-        const before = this.#pulls.get(image) ?? { what: `pulls ${image}`, ...since };
+        const before = this.#pulls.get(image) ?? { what: `pulling ${image}`, ...since };
         this.#now = { ...before, ...(progress === undefined ? {} : { progress }) };
         this.#pulls.set(image, this.#now);
         break;
@@ -139,7 +139,7 @@ export class WorkLog {
 
 const longestError = 200;
 
-/** `pulls IMAGE since 07:47:03Z (30 %); last error: …` */
+/** `pulling IMAGE since 07:47:03Z (30 %); last error: …` */
 export function renderWork({ what, since, progress, lastError }: Work): string {
   const error = lastError === undefined ? '' : `; last error: ${lastError.slice(-longestError)}`;
   return `${what}${since === undefined ? '' : ` since ${since}`}${progress === undefined ? '' : ` (${progress} %)`}${error}`;

@@ -1,6 +1,6 @@
 /**
- * Whether go-yaml 3 would read this plain text as something else than a string: null, a boolean, a number, a time, or
- * what YAML 1.1 took for one. Such strings it writes in double quotes.
+ * Whether go-yaml 3 would resolve this plain scalar to null, a boolean, a number or a timestamp, including the YAML 1.1
+ * forms. It writes such strings in double quotes.
  */
 export function resolvesToNonString(text: string): boolean {
   return otherWords.has(text) || isBase60(text) || isTimestamp(text) || isNumber(text);
@@ -22,7 +22,7 @@ const otherWords = new Set([
 const isBase60 = (text: string): boolean => /^[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?$/.test(text);
 
 function isNumber(text: string): boolean {
-  // Behind a point Go itself reads the number, and wants digits around each underscore.
+  // After a leading dot, Go parses the number itself and requires digits on both sides of each underscore.
   if (text.startsWith('.')) return isFloat(text.replaceAll(/(?<=\d)_(?=\d)/g, ''));
   if (!/^[-+\d]/.test(text)) return false;
   const plain = text.replaceAll('_', '');
@@ -35,18 +35,18 @@ const isFloat = (text: string): boolean =>
 const int64 = 1n << 63n;
 const digitsOf: Readonly<Record<string, RegExp>> = { x: /^[\da-fA-F]+$/, o: /^[0-7]+$/, b: /^[01]+$/ };
 
-/** In the bases of Go's integer literals, as long as 64 bits hold it. */
+/** Matches Go's integer literals in any base, if they fit in 64 bits. */
 function isInteger(plain: string): boolean {
   const found = /^([-+]?)0([xobXOB])([-+]?)([\da-fA-F]+)$/.exec(plain);
   if (found === null) return /^[-+]?\d+$/.test(plain) && /^[-+]?(0[0-7]*|[1-9]\d*)$/.test(plain) && fitsDecimal(plain);
   const [, outer = '', base = '', inner = '', digits = ''] = found;
-  // After a lower-case 0b or 0o go-yaml reads a second sign; nothing else may have one.
+  // go-yaml accepts a sign after a lowercase 0b or 0o prefix, and after no other.
   if (inner !== '' && (outer !== '' || (base !== 'b' && base !== 'o'))) return false;
   if (!digitsOf[base.toLowerCase()]?.test(digits)) return false;
   return fits(BigInt(`0${base.toLowerCase()}${digits}`), outer + inner);
 }
 
-/** A long row of digits is a float all the same, so only octals can be too large. */
+/** A decimal that overflows still parses as a float, so only octals can be too large. */
 const fitsDecimal = (plain: string): boolean => {
   const [, sign = '', zero = '', digits = ''] = /^([-+]?)(0?)(\d*)$/.exec(plain) ?? [];
   return digits === '' || fits(BigInt(zero === '' ? digits : `0o${digits}`), sign);

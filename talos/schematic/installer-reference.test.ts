@@ -6,7 +6,7 @@ const schematic = schematicId({});
 const request = { factory: 'factory.talos.dev', schematic, version: 'v1.13.9', secureBoot: false };
 
 describe('installerReference', () => {
-  it('names the installer for metal, and the only one that Talos before 1.10 has', () => {
+  it('uses metal-installer, or the generic installer before Talos 1.10', () => {
     expect(installerReference(request)).toBe(`factory.talos.dev/metal-installer/${schematic}:v1.13.9`);
     expect(installerReference({ ...request, version: '1.9.5' })).toBe(
       `factory.talos.dev/installer/${schematic}:v1.9.5`,
@@ -16,13 +16,13 @@ describe('installerReference', () => {
     );
   });
 
-  it('has a variant for secure boot', () => {
+  it('has a Secure Boot variant', () => {
     const reference = installerReference({ ...request, secureBoot: true });
     expect(reference).toBe(`factory.talos.dev/metal-installer-secureboot/${schematic}:v1.13.9`);
     expect(parseInstallerReference(reference)).toEqual({ schematic, version: 'v1.13.9', secureBoot: true });
   });
 
-  it('is read back in both forms, and no other image is taken for one', () => {
+  it('parses both forms and no other image', () => {
     for (const version of ['v1.9.5', 'v1.14.0-rc.1']) {
       const read = parseInstallerReference(installerReference({ ...request, version }));
       expect(read).toEqual({ schematic, version, secureBoot: false });

@@ -1,15 +1,15 @@
 export interface FactoryInstaller {
-  /** Host, and port and path if need be, of the Image Factory or of a registry that mirrors it. */
+  /** Host, with optional port and path, of the Image Factory or of a registry that mirrors it. */
   readonly factory: string;
   readonly schematic: string;
-  /** Release with or without its leading v. */
+  /** Talos version, with or without the leading v. */
   readonly version: string;
   readonly secureBoot: boolean;
 }
 
 /**
- * The image by which Talos installs or upgrades itself with this schematic. Talos 1.10 and newer have an installer for
- * each platform, older ones a single one; the two are the same for bare metal.
+ * Returns the installer image for a schematic. Talos 1.10 and later have one installer per platform, and older versions
+ * a single one; for bare metal they are equivalent.
  */
 export function installerReference({ factory, schematic, version, secureBoot }: FactoryInstaller): string {
   const release = version.replace(/^v/, '');
@@ -24,7 +24,7 @@ export interface InstallerParts {
   readonly secureBoot: boolean;
 }
 
-/** What an installer reference of an Image Factory says, in either of its forms; `undefined` for any other image. */
+/** Parses an Image Factory installer reference in either form. Returns `undefined` for any other image. */
 export function parseInstallerReference(reference: string): InstallerParts | undefined {
   const found = /\/(?:metal-)?installer(-secureboot)?\/([0-9a-f]{64}):(v\d+\.\d+\.\d+[\w.-]*)$/.exec(reference);
   const [, secureBoot, schematic, version] = found ?? [];

@@ -9,15 +9,15 @@ export interface GoYamlMap {
 const step = 4;
 
 /**
- * A mapping as go-yaml 3 writes it, byte for byte: keys in the order given, those without a value left out, lists
- * indented under their key. Keys have to be plain words. Fault `talos/schematic-not-computable` for the few texts and
- * numbers that go-yaml writes in a way of its own.
+ * Serializes a mapping byte for byte as go-yaml 3 does: keys in the given order, undefined values omitted, lists
+ * indented under their key. Keys must be plain words. Throws `talos/schematic-not-computable` for the few strings and
+ * numbers whose go-yaml encoding is not reproduced.
  */
 export function renderGoYaml(map: GoYamlMap): string {
   return `${renderMap(map, 0).join('\n')}\n`;
 }
 
-/** The lines of a mapping whose keys stand in this column. */
+/** Renders a mapping whose keys start at this column. */
 function renderMap(map: GoYamlMap, column: number): string[] {
   return Object.entries(map).flatMap(([key, value]) => {
     if (value === undefined) return [];
@@ -38,7 +38,7 @@ function renderValue(value: GoYaml, column: number): Rendered {
   if (typeof value === 'string') return { inline: renderScalar(value) };
   if (typeof value === 'boolean') return { inline: [String(value)] };
   if (typeof value === 'number') {
-    if (!Number.isSafeInteger(value)) throw schematicNotComputable({ why: `${value} is not a whole number` });
+    if (!Number.isSafeInteger(value)) throw schematicNotComputable({ why: `${value} is not an integer` });
     return { inline: [String(value)] };
   }
   if (isList(value)) {
@@ -51,7 +51,7 @@ function renderValue(value: GoYaml, column: number): Rendered {
 
 const isList = (value: GoYaml): value is readonly GoYaml[] => Array.isArray(value);
 
-/** What is in a list item is only indented by its dash. */
+/** The content of a list item is indented only by the width of its dash. */
 function renderItem(item: GoYaml, column: number): string[] {
   const head = `${' '.repeat(column)}-`;
   const value = renderValue(item, column + 2);
@@ -60,10 +60,12 @@ function renderItem(item: GoYaml, column: number): string[] {
   return [`${head} ${first.trimStart()}`, ...rest];
 }
 
-/** The first line goes behind the key; further ones, of a literal block, below it. */
+/** The first returned line follows the key. Further lines belong to a literal block below it. */
 function renderScalar(text: string): string[] {
   if (/[\u2028\u2029\uFEFF]/.test(text) || !text.isWellFormed()) {
-    throw schematicNotComputable({ why: 'a value holds a line separator, a byte order mark or half a character' });
+    throw schematicNotComputable({
+      why: 'a value contains a line separator, a byte order mark or an unpaired surrogate',
+    });
   }
   const isPrintable = !/[^\t\n\x20-\x7E\u00A0-\uD7FF\uE000-\uFFFD]/u.test(text);
   if (text.includes('\n')) {
@@ -74,13 +76,13 @@ function renderScalar(text: string): string[] {
   return [isPlain(text) ? text : `'${text.replaceAll("'", "''")}'`];
 }
 
-/** YAML 1.2 7.3.3 in block context, and stricter where go-yaml is. */
+/** Whether a plain scalar is allowed: YAML 1.2 7.3.3 in block context, plus go-yaml's stricter rules. */
 const isPlain = (text: string): boolean => !/^[#,[\]{}&*!|>'"%@`]|^[-?:]( |$)|^(---|\.\.\.)|:( |$)| #|^ | $/.test(text);
 
 function literal(text: string): string[] {
   const hint = /^[ \n]/.test(text) ? String(step) : '';
   const chomp = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
-  // go-yaml 3 loses a line break at the very beginning.
+  // go-yaml 3 drops a leading line break.
   const lines = text.replace(/^\n/, '').split('\n');
   return [`|${hint}${chomp}`, ...(text.endsWith('\n') ? lines.slice(0, -1) : lines)];
 }

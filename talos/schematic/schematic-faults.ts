@@ -3,7 +3,8 @@ import { defineFault } from '../../core/fault.ts';
 export const schematicNotComputable = defineFault<{ why: string }>('talos/schematic-not-computable', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ why }) => `The id of this schematic cannot be computed without the Image Factory: ${why}`,
+  title: ({ why }) => `Cannot compute the schematic ID without the Image Factory: ${why}`,
   state: () => 'Nothing was changed.',
-  remedy: () => 'Take that value out, or send the schematic to the factory (POST /schematics) and use the id it gives.',
+  remedy: () =>
+    'Remove that value, or upload the schematic to the Image Factory (POST /schematics) and use the ID that it returns.',
 });

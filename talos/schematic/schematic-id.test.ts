@@ -5,7 +5,7 @@ import { renderSchematic, schematicId } from './schematic-id.ts';
 const withArgs = (...extraKernelArgs: string[]): Schematic => ({ customization: { extraKernelArgs } });
 const rendered = (text: string) => renderSchematic(withArgs(text)).replace(/^.*\n.*\n {8}- /, '');
 
-/** Ids that Image Factory itself gives. */
+/** IDs returned by the Image Factory. */
 const vectors: [name: string, schematic: Schematic, id: string][] = [
   ['nothing', {}, '376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba'],
   [
@@ -24,7 +24,7 @@ const vectors: [name: string, schematic: Schematic, id: string][] = [
     'ee21ef4a5ef808a9b7484cc0dda0f25075021691c8c09a276591eedb638ea1f9',
   ],
   [
-    'well-known certificates for secure boot',
+    'well-known Secure Boot certificates',
     { customization: { secureboot: { includeWellKnownCertificates: true } } },
     'fa8e05f142a851d3ee568eb0a8e5841eaf6b0ebc8df9a63df16ac5ed2c04f3e6',
   ],
@@ -36,11 +36,11 @@ const vectors: [name: string, schematic: Schematic, id: string][] = [
 ];
 
 describe('schematicId', () => {
-  it.each(vectors)('is that of the factory for %s', (_, schematic, id) => {
+  it.each(vectors)('matches the Image Factory for %s', (_, schematic, id) => {
     expect(schematicId(schematic)).toBe(id);
   });
 
-  it('takes what is empty for what is absent', () => {
+  it('treats empty values as absent', () => {
     const customization = {
       extraKernelArgs: [],
       meta: [],
@@ -55,7 +55,7 @@ describe('schematicId', () => {
     expect(schematicId(withArgs('a', 'b'))).not.toBe(schematicId(withArgs('b', 'a')));
   });
 
-  it('quotes a text only as far as go-yaml does', () => {
+  it('quotes strings exactly as go-yaml does', () => {
     const quoted: [text: string, yaml: string][] = [
       ['console=ttyS0,115200', 'console=ttyS0,115200\n'],
       ['-console', '-console\n'],
@@ -70,7 +70,7 @@ describe('schematicId', () => {
     for (const [text, yaml] of quoted) expect(rendered(text), text).toBe(yaml);
   });
 
-  it('refuses what it cannot be sure of, rather than give a wrong id', () => {
+  it('throws rather than risk a wrong ID', () => {
     const refused = { code: 'talos/schematic-not-computable', kind: 'operator' };
     for (const text of ['\u2028', '\uFEFF', '\uD800']) {
       expect(() => schematicId(withArgs(text))).toThrow(expect.objectContaining(refused));

@@ -4,7 +4,7 @@ import { type GoYaml, type GoYamlMap, renderGoYaml } from './render-go-yaml.ts';
 import type { Schematic } from './schematic.ts';
 import { schematicNotComputable } from './schematic-faults.ts';
 
-/** The text whose SHA-256 is the id: what Image Factory's own encoder writes. Fault `talos/schematic-not-computable`. */
+/** Serializes a schematic as the Image Factory does; its SHA-256 is the ID. Throws `talos/schematic-not-computable`. */
 export function renderSchematic({ owner, overlay, customization = {} }: Schematic): string {
   const { embeddedMachineConfiguration, extraKernelArgs, meta, systemExtensions, bootloader } = customization;
   const { secureboot, diskImage } = customization;
@@ -31,8 +31,8 @@ export function renderSchematic({ owner, overlay, customization = {} }: Schemati
 }
 
 /**
- * The id that an Image Factory gives this schematic. The factory can only make images of it once somebody has sent it
- * there. Lists count in the order given. Fault `talos/schematic-not-computable`.
+ * Computes the ID that an Image Factory assigns to this schematic. The factory can build its images only after the
+ * schematic has been uploaded. List order matters. Throws `talos/schematic-not-computable`.
  */
 export const schematicId = (schematic: Schematic): string =>
   createHash('sha256').update(renderSchematic(schematic)).digest('hex');
@@ -45,10 +45,11 @@ const listed = <Item extends GoYaml>(items: readonly Item[] | undefined): readon
 const filled = (map: GoYamlMap | undefined): GoYamlMap | undefined =>
   map !== undefined && Object.values(map).some((value) => value !== undefined) ? map : undefined;
 
-/** go-yaml sorts keys with the numbers in them as numbers; for words of letters that is the order of their codes. */
+/** go-yaml sorts keys in natural order, which equals code point order only for keys made of letters. */
 function sorted(options: Readonly<Record<string, string | number | boolean>>): GoYamlMap {
   const entries = Object.entries(options).sort(([a], [b]) => (a < b ? -1 : 1));
   const odd = entries.find(([key]) => !/^[A-Za-z]+$/.test(key) || resolvesToNonString(key));
-  if (odd !== undefined) throw schematicNotComputable({ why: `the overlay option ${odd[0]} is not a word of letters` });
+  if (odd !== undefined)
+    throw schematicNotComputable({ why: `the overlay option name ${odd[0]} must be a plain word of letters only` });
   return Object.fromEntries(entries);
 }

@@ -1,8 +1,8 @@
-/** What an Image Factory puts into Talos images, in its own words. Absent and empty mean the same; order matters. */
+/** An Image Factory schematic. Absent and empty values are equivalent, and list order matters. */
 export interface Schematic {
   /** Only for enterprise factories. */
   readonly owner?: string;
-  /** For boards that need a boot loader of their own. */
+  /** For boards that need their own bootloader. */
   readonly overlay?: SchematicOverlay;
   readonly customization?: SchematicCustomization;
 }
@@ -14,9 +14,9 @@ export interface SchematicOverlay {
 }
 
 export interface SchematicCustomization {
-  /** A whole machine config. */
+  /** A complete machine config. */
   readonly embeddedMachineConfiguration?: string;
-  /** One that begins with `-` takes a default argument away. */
+  /** An argument that starts with `-` removes a default one. */
   readonly extraKernelArgs?: readonly string[];
   /** Initial values of META keys, 0 to 255. */
   readonly meta?: readonly { readonly key: number; readonly value: string }[];

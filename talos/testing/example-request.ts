@@ -20,9 +20,9 @@ interface Variation {
   readonly talos?: string;
   readonly cluster?: Partial<RackSpec['cluster']>;
   readonly network?: Partial<RackSpec['network']>;
-  /** More keys of the rack file. */
+  /** Additional rack file keys. */
   readonly rack?: Readonly<Record<string, unknown>>;
-  /** More keys of both machines. */
+  /** Additional keys for both machines. */
   readonly machine?: Readonly<Record<string, unknown>>;
 }
 

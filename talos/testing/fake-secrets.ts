@@ -5,7 +5,7 @@ const pair = (name: string) => ({
   key: `-----BEGIN PRIVATE KEY-----\n${name}\n-----END PRIVATE KEY-----\n`,
 });
 
-/** Secrets that are texts in the right form and open nothing. */
+/** Well-formed dummy secrets that are not real keys. */
 export const fakeSecrets = {
   clusterId: 'cluster-id=',
   clusterSecret: 'cluster-secret=',

@@ -5,8 +5,8 @@ import type { TalosSecrets } from '../keys/secrets/talos-secrets.ts';
 const size = 16;
 
 /**
- * A function that names the secrets of which any 31 characters in a row stand in a text, be it as they are, line by
- * line, or as base64 once more. What the certificates show to everybody is no secret.
+ * Returns a function that names the secrets of which any 31 consecutive characters appear in a text, whether verbatim,
+ * line by line or base64-encoded again. Material that the public certificates contain is ignored.
  */
 export function leakFinder(
   secrets: TalosSecrets,
@@ -28,11 +28,11 @@ export function leakFinder(
   return (text) => canaries.filter(([, found]) => found.some((piece) => text.includes(piece))).map(([name]) => name);
 }
 
-/** Everything that a thrown value could show to somebody: message, stack, cause and whatever else hangs on it. */
+/** Dumps everything that a thrown value could reveal: message, stack, cause and all other properties. */
 export const everythingOf = (thrown: unknown): string =>
   inspect(thrown, { depth: 20, showHidden: true, maxStringLength: null, maxArrayLength: null, breakLength: Infinity });
 
-/** Keys of nobody: what they have in common with ours is the form. */
+/** Unrelated keys, used to exclude the bytes that all keys of a format share. */
 const strangers = (): string[] => [
   generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ type: 'sec1', format: 'pem' }).toString(),
   generateKeyPairSync('ed25519')

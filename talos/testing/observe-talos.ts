@@ -2,7 +2,7 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import { openReading } from '../reading/open-reading.ts';
 import type { TalosTarget } from '../wire/open-channel.ts';
 
-/** One reading over a connection of its own. */
+/** Reads a machine once, over a new connection. */
 export async function observeTalos(
   target: TalosTarget & { signal?: AbortSignal; before?: TalosObservation | undefined },
 ): Promise<TalosObservation> {

@@ -5,8 +5,8 @@ const integerForm = /^[-+]?(0[0-7]+|0b[01]+|0o[0-7]+|0x[0-9a-f]+|0|[1-9][0-9]*)$
 const floatForm = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)(e[-+]?[0-9]+)?$/i;
 
 /**
- * Numbers as Talos' reader takes them, where YAML 1.2 does not: octal with a leading zero, binary, and `_` anywhere
- * after the first digit. Integers too large for a number become a bigint, so that no digit is lost.
+ * Parses the number forms that Talos accepts beyond YAML 1.2: octal with a leading zero, binary, and `_` after the
+ * first digit. Unsafe integers become a bigint, so no precision is lost.
  */
 const number: ScalarTag = {
   tag: 'tag:yaml.org,2002:int',
@@ -15,7 +15,7 @@ const number: ScalarTag = {
   resolve(text) {
     const digits = (text.startsWith('.') ? text : text.replaceAll('_', '')).toLowerCase();
     if (integerForm.test(digits)) return integerOf(digits);
-    // Talos leaves what no float can hold as text.
+    // Talos keeps a value that overflows a float as a string.
     return floatForm.test(digits) && Number.isFinite(Number(digits)) ? Number(digits) : text;
   },
 };
@@ -27,8 +27,8 @@ function integerOf(text: string): number | bigint {
 }
 
 /**
- * The documents of a machine config, as Talos reads them: kinds that we do not know stay as they are, empty documents
- * are none. Faults are the YAML reader's own errors, with the place of each.
+ * Parses a machine config as Talos does, keeping unknown kinds and skipping empty documents. Throws the YAML parser's
+ * errors, which include the location.
  */
 export function parseConfigText(text: string): PlainDocument[] {
   const documents = parseAllDocuments(text, {
@@ -45,7 +45,7 @@ export function parseConfigText(text: string): PlainDocument[] {
   });
 }
 
-/** Keys are text to Talos, also those that look like a number. */
+/** Talos treats every key as a string, even one that looks like a number. */
 function keepKey(_: unknown, { key }: Pair): void {
   if (isScalar(key) && ['number', 'bigint', 'boolean'].includes(typeof key.value)) key.value = key.source ?? key.value;
 }

@@ -14,21 +14,21 @@ export interface ServedResource {
   readonly type: string;
   readonly id: string;
   readonly yaml: string;
-  /** Milliseconds since 1970; 0 when left out. */
+  /** Milliseconds since the Unix epoch. Defaults to 0. */
   readonly createdMs?: number;
 }
 
 export interface TalosServerOptions {
-  /** Signs the certificate of the server, and of clients when they must have one. */
+  /** Signs the server certificate, and client certificates if they are required. */
   readonly authority: CertificateAndKey;
   readonly demandsClientCertificate: boolean;
-  /** 127.0.0.1 and any free port when left out. */
+  /** Defaults to 127.0.0.1 and any free port. */
   readonly at?: { readonly address: string; readonly port: number };
-  /** The address in the server's certificate; the one that it listens on when left out. */
+  /** The address in the server certificate. Defaults to the listen address. */
   readonly certifiedAddress?: string;
   readonly clock: Clock;
   readonly resources?: readonly ServedResource[];
-  /** Types that this Talos does not have. */
+  /** Resource types to report as unsupported. */
   readonly unknownTypes?: readonly string[];
   readonly machine?: Partial<GrpcHandlers<typeof MachineService>>;
   readonly state?: Partial<GrpcHandlers<typeof State>>;
@@ -39,7 +39,7 @@ export interface TalosServer {
   close(): void;
 }
 
-/** A Talos API on loopback with this content: real TLS, real gRPC, our own descriptors. For tests of the client. */
+/** Serves a fake Talos API on loopback with real TLS and gRPC, for client tests. */
 export async function serveTalos(options: TalosServerOptions): Promise<TalosServer> {
   const { authority, demandsClientCertificate, at = { address: '127.0.0.1', port: 0 }, clock } = options;
   const { certifiedAddress = at.address } = options;

@@ -4,7 +4,7 @@ import { createAuthority } from '../keys/certificates/certificate.ts';
 import type { TalosSecrets } from '../keys/secrets/talos-secrets.ts';
 import { trueRandom } from './true-random.ts';
 
-/** Secrets with true authorities, made in milliseconds: the key for service accounts is a small one. */
+/** Generates secrets with real CAs in milliseconds, by using a small service account key. */
 export async function smallSecrets(clock: Clock): Promise<TalosSecrets> {
   const ports = { clock, random: trueRandom };
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });

@@ -1,17 +1,20 @@
 import type { ConfigReader } from './config-reader.ts';
 
-/** Beginnings of arguments that Talos sets by documents of their own (types/k8s, KubeAPIServerConfig). The longest counts. */
+/**
+ * Argument prefixes that Talos manages through other documents (types/k8s, KubeAPIServerConfig). The longest match
+ * wins.
+ */
 const denied: readonly (readonly [beginning: string, instead: string])[] = [
   ['oidc-signing-algs', 'cannot be set: all algorithms of RFC 7518 are accepted'],
-  ['oidc-', 'is for KubeAuthenticationConfig to say'],
-  ['anonymous-auth', 'is for KubeAuthenticationConfig to say'],
-  ['authentication-config', 'is for KubeAuthenticationConfig to say'],
-  ['authorization-config', 'is for KubeAuthorizerConfig to say'],
-  ['authorization-mode', 'is for KubeAuthorizerConfig to say'],
-  ['authorization-webhook-', 'is for KubeAuthorizerConfig to say'],
+  ['oidc-', 'must be configured in KubeAuthenticationConfig instead'],
+  ['anonymous-auth', 'must be configured in KubeAuthenticationConfig instead'],
+  ['authentication-config', 'must be configured in KubeAuthenticationConfig instead'],
+  ['authorization-config', 'must be configured in KubeAuthorizerConfig instead'],
+  ['authorization-mode', 'must be configured in KubeAuthorizerConfig instead'],
+  ['authorization-webhook-', 'must be configured in KubeAuthorizerConfig instead'],
 ];
 
-/** Refuses arguments of the API server by which its document would contradict another one. */
+/** Rejects API server arguments that would conflict with another document. */
 export function checkApiServerArguments(document: ConfigReader): void {
   for (const { key, path } of document.below('extraArgs')) {
     const found = denied.find(([beginning]) => key.startsWith(beginning));

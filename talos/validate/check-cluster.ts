@@ -2,7 +2,7 @@ import { hasSince } from '../document/talos-contract.ts';
 import type { ConfigReader } from './config-reader.ts';
 import { isEndpoint, isSubnet } from './network-text.ts';
 
-/** What Talos says of the `cluster` section, for this type of machine. */
+/** Applies the Talos validation rules for the `cluster` section to this machine type. */
 export function checkCluster(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
   if (!main.has('cluster')) main.refuse('cluster', 'is required');
   else if (checkEndpoint(main)) {
@@ -10,15 +10,15 @@ export function checkCluster(main: ConfigReader, role: 'controlplane' | 'worker'
     checkManifests(main);
     checkDiscovery(main);
     const domain = main.text('cluster.network.dnsDomain');
-    if (domain !== '' && !isDnsName(domain)) main.refuse('cluster.network.dnsDomain', 'is no DNS name');
+    if (domain !== '' && !isDnsName(domain)) main.refuse('cluster.network.dnsDomain', 'is not a valid DNS name');
     if (role !== 'controlplane' && main.text('cluster.ca.key') !== '') {
-      main.refuse('cluster.ca.key', 'must not be on a worker');
+      main.refuse('cluster.ca.key', 'is not allowed on a worker');
     }
   }
   if (role === 'controlplane') checkCni(main);
 }
 
-/** False when there is none: Talos looks no further then. */
+/** Returns false if the endpoint is missing, in which case Talos stops validating the section. */
 function checkEndpoint(main: ConfigReader): boolean {
   const path = 'cluster.controlPlane.endpoint';
   if (!main.has(path)) {
@@ -33,17 +33,17 @@ function checkEndpoint(main: ConfigReader): boolean {
 function checkEtcd(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
   if (!main.has('cluster.etcd')) return;
   if (role !== 'controlplane') {
-    main.refuse('cluster.etcd', 'is for control planes only');
+    main.refuse('cluster.etcd', 'is allowed only on control planes');
     return;
   }
   if (!main.has('cluster.etcd.ca')) main.refuse('cluster.etcd.ca', 'is required');
   const advertised = main.below('cluster.etcd.advertisedSubnets');
   if (main.text('cluster.etcd.subnet') !== '' && advertised.length > 0) {
-    main.refuse('cluster.etcd.subnet', 'must not be beside advertisedSubnets');
+    main.refuse('cluster.etcd.subnet', 'cannot be combined with advertisedSubnets');
   }
   for (const { path } of [...advertised, ...main.below('cluster.etcd.listenSubnets')]) {
     if (!isSubnet(main.text(path)))
-      main.refuse(path, 'must be a subnet or an address, with ! in front to leave it out');
+      main.refuse(path, 'must be a subnet or an address, optionally prefixed with ! to exclude it');
   }
 }
 
@@ -79,16 +79,16 @@ function checkCni(main: ConfigReader): void {
     return;
   }
   const urls = main.below(`${cni}.urls`);
-  if (name !== 'custom' && urls.length > 0) main.refuse(`${cni}.urls`, 'is for the CNI custom only');
+  if (name !== 'custom' && urls.length > 0) main.refuse(`${cni}.urls`, 'is allowed only with the custom CNI');
   if (name === 'custom') {
     for (const { path } of urls) if (!isEndpoint(main.text(path))) main.refuse(path, 'must be a URL with a host');
   }
   if (name !== 'flannel' && main.below(`${cni}.flannel.extraArgs`).length > 0) {
-    main.refuse(`${cni}.flannel.extraArgs`, 'is for the CNI flannel only');
+    main.refuse(`${cni}.flannel.extraArgs`, 'is allowed only with the flannel CNI');
   }
   const policies = `${cni}.flannel.kubeNetworkPoliciesEnabled`;
   if (name !== 'flannel' && hasSince(main.minor, 'v1.13') && main.isTrue(policies)) {
-    main.refuse(policies, 'is for the CNI flannel only');
+    main.refuse(policies, 'is allowed only with the flannel CNI');
   }
 }
 

@@ -2,7 +2,7 @@ import type { Node } from 'yaml';
 import { type ConfigDocument, type ConfigProblem, nodeAt, textOf, titleOf } from '../document/config-document.ts';
 import { hasSince, type TalosContract } from '../document/talos-contract.ts';
 
-/** Kinds of which only one may have the same name, and the minor since which Talos says so. */
+/** Groups of kinds whose names must be unique within the group, and the minor since which Talos enforces that. */
 const rivals: readonly { readonly since: TalosContract; readonly kinds: readonly string[] }[] = [
   { since: 'v1.11', kinds: ['UserVolumeConfig', 'ExistingVolumeConfig'] },
   { since: 'v1.12', kinds: ['Layer2VIPConfig', 'HCloudVIPConfig'] },
@@ -37,7 +37,7 @@ const rivals: readonly { readonly since: TalosContract; readonly kinds: readonly
   },
 ];
 
-/** Documents that claim the same thing: Talos does not even load them together (config/container). */
+/** Finds documents with conflicting names, which Talos refuses to load together (config/container). */
 export function checkConflicts(documents: readonly ConfigDocument[], minor: TalosContract): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   for (const { since, kinds } of rivals) {
@@ -54,7 +54,7 @@ export function checkConflicts(documents: readonly ConfigDocument[], minor: Talo
   return problems;
 }
 
-/** A pair of virtual links claims the names of both ends. */
+/** A veth pair uses the names of both ends. */
 function namesOf({ kind, name, root }: ConfigDocument): string[] {
   const peer: Node | undefined = kind === 'VethConfig' ? nodeAt(root, 'peer', 'name') : undefined;
   return peer === undefined ? [name] : [name, textOf(peer)];

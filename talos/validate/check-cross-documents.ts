@@ -3,7 +3,7 @@ import { hasSince, type TalosContract } from '../document/talos-contract.ts';
 import { roleOf } from './check-main-document.ts';
 import type { ConfigReader } from './config-reader.ts';
 
-/** Kinds that a worker must not have, since they exist. */
+/** Kinds that are not allowed on a worker in any version that has them. */
 const controlPlaneKinds = [
   'EtcdCAConfig',
   'EtcdMemberConfig',
@@ -26,7 +26,7 @@ const controlPlaneKinds = [
 
 type Read = Pick<ConfigDocument, 'kind'> & { readonly reader: ConfigReader };
 
-/** What Talos since 1.14 says of all documents together (config/container/validate.go). */
+/** Applies the cross-document validation rules of Talos 1.14 and later (config/container/validate.go). */
 export function checkCrossDocuments(main: ConfigReader, read: readonly Read[], minor: TalosContract): void {
   if (!hasSince(minor, 'v1.14')) return;
   const find = (kind: string) => read.find((one) => one.kind === kind)?.reader;
@@ -45,13 +45,14 @@ export function checkCrossDocuments(main: ConfigReader, read: readonly Read[], m
   }
   const kubespan = find('KubeSpanConfig');
   const hasKubespan = kubespan?.isTrue('enabled') ?? main.isTrue('machine.network.kubespan.enabled');
-  if (hasKubespan && !hasDiscovery) (kubespan ?? main).refuse('', 'KubeSpan needs discovery: a DiscoveryServiceConfig');
+  if (hasKubespan && !hasDiscovery)
+    (kubespan ?? main).refuse('', 'KubeSpan requires discovery: add a DiscoveryServiceConfig');
   const member = find('EtcdMemberConfig');
-  if (member !== undefined && find('EtcdCAConfig') === undefined) member.refuse('', 'needs an EtcdCAConfig');
+  if (member !== undefined && find('EtcdCAConfig') === undefined) member.refuse('', 'requires an EtcdCAConfig');
   if (roleOf(main.text('machine.type')) === 'controlplane') checkEncryption(main, find);
   else {
     for (const { kind, reader } of read)
-      if (controlPlaneKinds.includes(kind)) reader.refuse('', 'is for control planes only');
+      if (controlPlaneKinds.includes(kind)) reader.refuse('', 'is allowed only on control planes');
   }
 }
 
@@ -60,5 +61,5 @@ function checkEncryption(main: ConfigReader, find: (kind: string) => ConfigReade
   const secrets = ['cluster.secretboxEncryptionSecret', 'cluster.aescbcEncryptionSecret'];
   const isEncrypted = find('KubeEtcdEncryptionConfig') !== undefined || secrets.some((path) => main.text(path) !== '');
   if (runsApi && !isEncrypted)
-    main.refuse('cluster', 'says nothing of encryption in etcd: a KubeEtcdEncryptionConfig is needed');
+    main.refuse('cluster', 'does not configure etcd encryption: add a KubeEtcdEncryptionConfig');
 }

@@ -3,7 +3,7 @@ import { type ConfigDocument, nodeAt, textOf } from '../document/config-document
 import { parseInstallDiskExpression } from '../document/install-disk-selector.ts';
 import type { ConfigReader } from './config-reader.ts';
 
-/** Refuses references to disks and links that this machine does not have, or has more than one of. */
+/** Rejects references to disks and links that the machine lacks, and ambiguous disk selectors. */
 export function checkInventory(
   document: ConfigReader,
   kind: string,
@@ -27,10 +27,10 @@ export function checkInventory(
   }
 }
 
-/** Sections by which an interface of the main document is a link that the config makes. */
+/** Sections that make an interface in the main document a virtual link. */
 const legacyMakers = ['bond', 'bridge', 'dummy', 'wireguard'];
 
-/** Where a document names a link that has to be there already; a link that a document makes has its own name. */
+/** Fields that refer to an existing link, by kind. The name of a link that the document creates is not a reference. */
 const linkReferences: Readonly<Record<string, readonly string[]>> = {
   LinkConfig: ['name'],
   EthernetConfig: ['name'],
@@ -53,7 +53,7 @@ const makers = [
   'WireguardConfig',
 ];
 
-/** The names of links that these documents make, and the aliases that they give; `%d` in one stands for a number. */
+/** Lists the links and aliases that these documents create. `%d` in a name stands for a number. */
 export const madeLinksOf = (documents: readonly ConfigDocument[]): string[] =>
   documents.flatMap(({ kind, name, root }) => {
     if (kind === 'VethConfig') return [name, textOf(nodeAt(root, 'peer', 'name'))];
@@ -68,11 +68,11 @@ function checkLink(
 ): void {
   const name = document.text(path);
   if (madeLinks.some((made) => made === name || made === name.replace(/\d+$/, '%d'))) return;
-  // What is no kernel name of a physical link may be a link that somebody else makes.
+  // A name that does not look like a physical link may be created by something else.
   if (!/^(en|eth)[a-z0-9]+$/.test(name)) return;
   if (links.some((link) => link.name === name || link.altNames?.includes(name))) return;
   const there = links.filter(({ isPhysical }) => isPhysical).map((link) => link.name);
-  document.refuse(path, `${name} is no link of this machine; it has ${there.join(', ') || 'none'}`);
+  document.refuse(path, `link ${name} not found on this machine; available: ${there.join(', ') || 'none'}`);
 }
 
 function checkInstallDisk(main: ConfigReader, disks: readonly Disk[]): void {
@@ -84,14 +84,15 @@ function checkInstallDisk(main: ConfigReader, disks: readonly Disk[]): void {
     return;
   }
   const path = main.text('machine.install.disk');
-  // Links below /dev/disk are made on the machine and not observed.
+  // Symlinks under /dev/disk are created on the machine and are not part of the observation.
   if (path === '' || path.startsWith('/dev/disk/')) return;
   const disk = disks.find((one) => one.path === path);
-  if (disk === undefined) main.refuse('machine.install.disk', `is no disk of this machine; it has ${listOf(disks)}`);
+  if (disk === undefined)
+    main.refuse('machine.install.disk', `is not a disk of this machine; available: ${listOf(disks)}`);
   else if (disk.readOnly) main.refuse('machine.install.disk', `${disk.name} is read-only`);
 }
 
-/** An expression that somebody has written by hand is left to Talos. */
+/** Checks only generated expressions. Custom ones are left to Talos. */
 function checkInstallExpression(document: ConfigReader, disks: readonly Disk[]): void {
   const path = 'provisioning.diskSelector.match';
   const named = parseInstallDiskExpression(document.text(path));
@@ -108,14 +109,18 @@ function checkInstallExpression(document: ConfigReader, disks: readonly Disk[]):
 
 function judgeMatches(reader: ConfigReader, path: string, matches: readonly Disk[], disks: readonly Disk[]): void {
   const [one, ...others] = matches;
-  if (one === undefined) reader.refuse(path, `fits no disk of this machine; it has ${listOf(disks)}`);
-  else if (others.length > 0) reader.refuse(path, `fits ${listOf(matches)}: Talos takes whichever comes first`);
-  else if (one.readOnly) reader.refuse(path, `fits ${one.name}, which is read-only`);
+  if (one === undefined) reader.refuse(path, `matches no disk of this machine; available: ${listOf(disks)}`);
+  else if (others.length > 0)
+    reader.refuse(path, `matches several disks (${listOf(matches)}); Talos would use the first that it finds`);
+  else if (one.readOnly) reader.refuse(path, `matches ${one.name}, which is read-only`);
 }
 
 const listOf = (disks: readonly Disk[]): string => disks.map(({ name }) => name).join(', ') || 'none';
 
-/** What was not observed of a disk cannot rule it out. Talos never takes what has no transport. */
+/**
+ * Whether a disk meets one selector condition. Unobserved attributes match. Talos never selects a disk without a
+ * transport.
+ */
 function fits(disk: Disk, key: string, wanted: string): boolean {
   if (!disk.transport) return false;
   switch (key) {
@@ -134,14 +139,14 @@ function fits(disk: Disk, key: string, wanted: string): boolean {
   }
 }
 
-/** An SSD is whatever does not turn. */
+/** Any non-rotational disk counts as an SSD. */
 function isOfType({ transport, rotational }: Disk, type: string): boolean {
   if (type === 'nvme') return transport === 'nvme';
   if (type === 'sd') return transport === 'mmc';
   return type === 'hdd' ? rotational : !rotational;
 }
 
-/** `*` stands for any text. */
+/** `*` matches any text. */
 const matches = (pattern: string, text: string): boolean => {
   const parts = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(`^${parts.join('.*')}$`, 's').test(text);

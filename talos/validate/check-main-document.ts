@@ -4,7 +4,7 @@ import { checkAnnotations, checkLabels, checkTaints } from './check-node-names.t
 import type { ConfigReader } from './config-reader.ts';
 import { isSubnet } from './network-text.ts';
 
-/** What Talos says of the main document for a machine that is still to be installed (types/v1alpha1, metal mode). */
+/** Applies the Talos validation rules for the main document (types/v1alpha1, metal mode). */
 export function checkMainDocument(main: ConfigReader, options: { readonly needsInstall: boolean }): void {
   if (!main.has('machine')) {
     main.refuse('machine', 'is required');
@@ -25,7 +25,7 @@ export function checkMainDocument(main: ConfigReader, options: { readonly needsI
   if (main.isFalse('persist')) main.refuse('persist', 'must not be false');
 }
 
-/** `undefined` for what is no type; Talos takes the old names too. */
+/** Maps `machine.type`, including its legacy names, to a role. Returns `undefined` for an invalid type. */
 export function roleOf(type: string): 'controlplane' | 'worker' | undefined {
   if (['controlplane', 'init'].includes(type)) return 'controlplane';
   return ['worker', 'join', ''].includes(type) ? 'worker' : undefined;
@@ -38,50 +38,47 @@ function checkInstall(main: ConfigReader): void {
   }
   const hasSelector = main.below('machine.install.diskSelector').some(({ path }) => main.text(path) !== '');
   if (main.text('machine.install.disk') === '' && !hasSelector) {
-    main.refuse('machine.install', 'names no disk: disk or diskSelector is needed');
+    main.refuse('machine.install', 'requires disk or diskSelector');
   }
   if (main.has('machine.install.diskSelector.name'))
     main.refuse('machine.install.diskSelector.name', 'is not supported');
   const hasArgs = main.below('machine.install.extraKernelArgs').length > 0;
   if (hasArgs && main.isTrue('machine.install.grubUseUKICmdline')) {
-    main.refuse(
-      'machine.install.extraKernelArgs',
-      'has no effect beside grubUseUKICmdline: only one of them is allowed',
-    );
+    main.refuse('machine.install.extraKernelArgs', 'has no effect with grubUseUKICmdline; set only one of them');
   }
 }
 
 function checkAuthority(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
   const hasAccepted = main.below('machine.acceptedCAs').length > 0;
-  if (!main.has('machine.ca') && !hasAccepted) main.refuse('machine.ca', 'is required, or acceptedCAs');
+  if (!main.has('machine.ca') && !hasAccepted) main.refuse('machine.ca', 'is required unless acceptedCAs is set');
   if (role === 'controlplane') {
     if (!main.has('machine.ca')) main.refuse('machine.ca', 'is required on a control plane');
     else if (main.text('machine.ca.key') === '') main.refuse('machine.ca.key', 'is required on a control plane');
   }
   if (role === 'worker' && main.has('machine.ca')) {
-    if (main.text('machine.ca.key') !== '') main.refuse('machine.ca.key', 'must not be on a worker');
+    if (main.text('machine.ca.key') !== '') main.refuse('machine.ca.key', 'is not allowed on a worker');
     if (main.text('machine.ca.crt') === '' && !hasAccepted)
-      main.refuse('machine.ca.crt', 'is required, or acceptedCAs');
+      main.refuse('machine.ca.crt', 'is required unless acceptedCAs is set');
   }
 }
 
 const roles = ['admin', 'operator', 'reader', 'etcd:backup', 'impersonator'];
-/** Roles that came with 1.13. */
+/** Roles added in Talos 1.13. */
 const newRoles = ['image:verifier', 'meta:writer'];
 
 function checkFeatures(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
   const dns = 'machine.features.hostDNS';
   const needsHostDns = hasSince(main.minor, 'v1.13') && main.isTrue(`${dns}.forwardKubeDNSToHost`);
   if (needsHostDns && !main.isTrue(`${dns}.enabled`))
-    main.refuse(`${dns}.forwardKubeDNSToHost`, 'needs hostDNS.enabled');
+    main.refuse(`${dns}.forwardKubeDNSToHost`, 'requires hostDNS.enabled');
   const access = 'machine.features.kubernetesTalosAPIAccess';
   if (main.isTrue(`${access}.enabled`)) {
-    if (role !== 'controlplane') main.refuse(access, 'is for control planes only');
+    if (role !== 'controlplane') main.refuse(access, 'is allowed only on control planes');
     if (!hasSince(main.minor, 'v1.12') && !main.isTrue('machine.features.rbac'))
-      main.refuse(access, 'needs features.rbac');
+      main.refuse(access, 'requires features.rbac');
     const known = [...roles, ...(hasSince(main.minor, 'v1.13') ? newRoles : [])].map((name) => `os:${name}`);
     for (const { path } of main.below(`${access}.allowedRoles`)) {
-      if (!known.includes(main.text(path))) main.refuse(path, `is no role; allowed: ${known.join(', ')}`);
+      if (!known.includes(main.text(path))) main.refuse(path, `is not a valid role; allowed: ${known.join(', ')}`);
     }
   }
   const order = 'machine.features.nodeAddressSortAlgorithm';
@@ -92,7 +89,7 @@ function checkNoSharedAddress(main: ConfigReader): void {
   for (const device of main.below('machine.network.interfaces')) {
     const vlans = main.below(`${device.path}.vlans`);
     for (const { path } of [device, ...vlans]) {
-      if (main.has(`${path}.vip`)) main.refuse(`${path}.vip`, 'must not be on a worker');
+      if (main.has(`${path}.vip`)) main.refuse(`${path}.vip`, 'is not allowed on a worker');
     }
   }
 }
@@ -115,6 +112,6 @@ function checkKubespan(main: ConfigReader): void {
 function checkKubelet(main: ConfigReader): void {
   for (const { path } of main.below('machine.kubelet.nodeIP.validSubnets')) {
     if (!isSubnet(main.text(path)))
-      main.refuse(path, 'must be a subnet or an address, with ! in front to leave it out');
+      main.refuse(path, 'must be a subnet or an address, optionally prefixed with ! to exclude it');
   }
 }

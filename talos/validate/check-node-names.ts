@@ -1,16 +1,16 @@
 import type { ConfigReader } from './config-reader.ts';
 
-/** The rules of Kubernetes for what a node carries (pkg/machinery/labels). */
+/** Applies the Kubernetes rules for node labels (pkg/machinery/labels). */
 export function checkLabels(main: ConfigReader, path: string): void {
   for (const { key, path: at } of main.below(path)) {
-    if (!isQualifiedName(key)) main.refuse(at, 'is no name for a label');
-    else if (!isLabelValue(main.text(at))) main.refuse(at, 'is no value for a label');
+    if (!isQualifiedName(key)) main.refuse(at, 'is not a valid label key');
+    else if (!isLabelValue(main.text(at))) main.refuse(at, 'is not a valid label value');
   }
 }
 
 export function checkAnnotations(main: ConfigReader, path: string): void {
   for (const { key, path: at } of main.below(path)) {
-    if (!isQualifiedName(key)) main.refuse(at, 'is no name for an annotation');
+    if (!isQualifiedName(key)) main.refuse(at, 'is not a valid annotation key');
   }
 }
 
@@ -20,9 +20,9 @@ const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 export function checkTaints(main: ConfigReader, path: string): void {
   for (const { key, path: at } of main.below(path)) {
     const [, value, effect = ''] = /^(?:([^:]*):)?(.*)$/s.exec(main.text(at)) ?? [];
-    if (!isQualifiedName(key)) main.refuse(at, 'is no name for a taint');
-    else if (!effects.includes(effect)) main.refuse(at, `has no known effect; allowed: ${effects.join(', ')}`);
-    else if (value !== undefined && !isLabelValue(value)) main.refuse(at, 'is no value for a taint');
+    if (!isQualifiedName(key)) main.refuse(at, 'is not a valid taint key');
+    else if (!effects.includes(effect)) main.refuse(at, `has an unknown taint effect; allowed: ${effects.join(', ')}`);
+    else if (value !== undefined && !isLabelValue(value)) main.refuse(at, 'is not a valid taint value');
   }
 }
 

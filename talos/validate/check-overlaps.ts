@@ -4,16 +4,18 @@ import type { ConfigReader } from './config-reader.ts';
 
 interface Overlap {
   readonly kind: string;
-  /** Only of the document with this name. */
+  /** Applies only to the document with this name. */
   readonly name?: string;
-  /** Only when the document has this. */
+  /** Applies only if the document has this path. */
   readonly has?: string;
   readonly since: TalosContract;
-  /** What the main document must not have beside it; with `=true` only when it is true, with `=text` when not empty. */
+  /**
+   * Conflicting paths in the main document. With `=true` only if true, and with `=text` or `=list` only if not empty.
+   */
   readonly main: readonly string[];
 }
 
-/** What may be said in the main document or in a document of its own, but not in both. */
+/** Settings that can be in the main document or in their own document, but not in both. */
 const overlaps: readonly Overlap[] = [
   {
     kind: 'ResolverConfig',
@@ -93,7 +95,7 @@ const overlaps: readonly Overlap[] = [
   },
 ];
 
-/** Refuses, in the document of its own, what the main document says too (V1Alpha1ConflictValidate). */
+/** Rejects a document whose settings are also in the main document (V1Alpha1ConflictValidate). */
 export function checkOverlaps(main: ConfigReader, document: ConfigReader, kind: string): void {
   for (const overlap of overlaps) {
     const { since, name, has } = overlap;
@@ -102,7 +104,7 @@ export function checkOverlaps(main: ConfigReader, document: ConfigReader, kind: 
     if (has !== undefined && !document.has(has)) continue;
     for (const written of overlap.main) {
       const [path = '', when] = written.split('=');
-      if (isSet(main, path, when)) document.refuse('', `says what ${path} of the main document says too`);
+      if (isSet(main, path, when)) document.refuse('', `conflicts with ${path} in the main document`);
     }
   }
 }

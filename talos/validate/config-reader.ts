@@ -10,16 +10,16 @@ import {
 } from '../document/config-document.ts';
 import type { TalosContract } from '../document/talos-contract.ts';
 
-/** Reads one document of a config by paths such as `machine.ca.key`, and collects what is wrong at them. */
+/** Reads one config document by paths such as `machine.ca.key`, and collects problems. */
 export interface ConfigReader {
   readonly minor: TalosContract;
-  /** Whether something is there and not null. */
+  /** Whether the path exists and is not null. */
   has(path: string): boolean;
-  /** The text of a scalar; empty when there is none. */
+  /** Returns the text of a scalar, or an empty string. */
   text(path: string): string;
   isTrue(path: string): boolean;
   isFalse(path: string): boolean;
-  /** The path of each item of a list, or each value of a mapping. */
+  /** Returns the key and path of each child of a list or mapping. */
   below(path: string): readonly { readonly key: string; readonly path: string }[];
   refuse(path: string, message: string): void;
 }
@@ -33,7 +33,7 @@ export function readerOf(document: ConfigDocument, minor: TalosContract, problem
     }
     return isAbsent(node) ? undefined : node;
   };
-  /** The nearest place that is written, for what is missing. */
+  /** Returns the line of a path, or of its nearest existing ancestor. */
   const lineAt = (path: string): number | undefined => {
     for (let rest = path; rest !== ''; rest = rest.replace(/(^|\.)[^.[]*$|\[\d+\]$/, '')) {
       const node = find(rest);
@@ -65,7 +65,7 @@ export function readerOf(document: ConfigDocument, minor: TalosContract, problem
   };
 }
 
-/** The key of a value in a mapping: a mapping begins on the line after it. */
+/** Returns the key node of a path. Its line is reported, since a mapping value starts on the next one. */
 function keyOf(root: Node, path: string): Node | undefined {
   const keys = path.split('.');
   const last = keys.pop() ?? '';

@@ -1,4 +1,4 @@
-/** A URL with a host, and with a port that is one when it has any. */
+/** Whether the text is a URL with a host and, if it has a port, a valid one. */
 export function isEndpoint(text: string): boolean {
   const [, host = '', port] =
     /^[a-zA-Z][a-zA-Z0-9+.-]*:\/\/(?:[^/?#@]*@)?(\[[^\]]*\]|[^:/?#]*)(?::(\d*))?(?:[/?#]|$)/.exec(text) ?? [];
@@ -6,7 +6,7 @@ export function isEndpoint(text: string): boolean {
   return port === undefined || port === '' || (Number(port) >= 1 && Number(port) <= 65_535);
 }
 
-/** A subnet or an address of either family, possibly negated. */
+/** Whether the text is an IPv4 or IPv6 subnet or address, optionally negated with `!`. */
 export function isSubnet(text: string): boolean {
   const [, address = '', length] = /^!?([^/]*)(?:\/(\d{1,3}))?$/.exec(text) ?? [];
   const isV4 = /^((25[0-5]|2[0-4]\d|1?\d?\d)(\.(?!$)|$)){4}$/.test(address) && !/(^|\.)0\d/.test(address);

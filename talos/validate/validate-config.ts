@@ -13,18 +13,18 @@ import { checkOverlaps } from './check-overlaps.ts';
 import { readerOf } from './config-reader.ts';
 
 export interface ValidationOptions {
-  /** The version contract that the config was made for. */
+  /** The version contract that the config was rendered for. */
   readonly minor: TalosContract;
-  /** False for a machine that Talos is installed on: it may leave out where to install. True when left out. */
+  /** False for an installed machine, whose config may omit the install settings. Defaults to true. */
   readonly needsInstall?: boolean;
-  /** The machine that the config is for, as it was seen last. */
+  /** The latest observation of the target machine. */
   readonly machine?: TalosObservation;
 }
 
 /**
- * Everything that Talos would refuse in a config, before it is sent, with the place of each problem; empty when it
- * would be taken. With a machine also: a contract newer than what runs there, and disks and links that it does not
- * have. Documents of a kind that no known minor has are left to Talos. Quotes no secret.
+ * Validates a config before it is applied, and returns everything that Talos would reject, with locations. Given a
+ * machine, also reports a contract newer than its running version, and disks and links that it lacks. Documents of
+ * unknown kinds are left to Talos. Never quotes a secret.
  */
 export function validateConfig(text: string, options: ValidationOptions): readonly ConfigProblem[] {
   const { minor, needsInstall = true, machine } = options;
@@ -37,7 +37,7 @@ export function validateConfig(text: string, options: ValidationOptions): readon
   const read = documents.map((document) => ({ kind: document.kind, reader: readerOf(document, minor, problems) }));
   const main = read.find(({ kind }) => kind === '')?.reader;
   if (main === undefined)
-    problems.push({ document: 'main', path: '', message: 'is missing: the machine would stay in maintenance' });
+    problems.push({ document: 'main', path: '', message: 'is missing, so the machine would stay in maintenance mode' });
   else {
     checkMainDocument(main, { needsInstall });
     checkCrossDocuments(main, read, minor);
@@ -55,6 +55,6 @@ export function validateConfig(text: string, options: ValidationOptions): readon
 function checkContract(minor: TalosContract, machine: TalosObservation, problems: ConfigProblem[]): void {
   const running = findContract(machine.version);
   if (running === undefined || talosContracts.indexOf(minor) <= talosContracts.indexOf(running)) return;
-  const message = `the config is for Talos ${minor}, which is newer than ${machine.version} that runs on the machine`;
+  const message = `the config is for Talos ${minor}, but the machine runs the older ${machine.version}`;
   problems.push({ document: 'main', path: '', message });
 }

@@ -1,19 +1,20 @@
-/** Any machine says far less; see `AnswerBudget`. */
+/** Far more than a real machine sends; see `AnswerBudget`. */
 const most = { bytes: 2 * 1024 * 1024, ofMessage: 32 * 1024 };
 
-/** An empty message costs time and memory, too. */
+/** Charged for every message, since even an empty one costs time and memory. */
 const leastOfMessage = 512;
 
 /**
- * What somebody whom nobody vouches for may say in one reading, over all of its calls: in bytes, and by them in messages.
- * Whoever says more is not heard to the end.
+ * Limits the bytes, and thereby the messages, that an unauthenticated peer may send across all calls of one read. A
+ * peer that exceeds the limit is cut off.
  */
 export class AnswerBudget {
   #left = most.bytes;
 
-  /** Throws when this message is too much, before anybody has looked into it. */
+  /** Throws if this message exceeds the limit. Call it before decoding the message. */
   spend(messageBytes: number): void {
     this.#left -= messageBytes + leastOfMessage;
-    if (messageBytes > most.ofMessage || this.#left < 0) throw new RangeError('it says more than a machine has to say');
+    if (messageBytes > most.ofMessage || this.#left < 0)
+      throw new RangeError('the response exceeds the size limit for a machine in maintenance mode');
   }
 }

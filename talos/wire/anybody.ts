@@ -3,8 +3,8 @@ import { createSecureContext, type SecureContext, type SecureVersion } from 'nod
 const made = new Map<SecureVersion, SecureContext>();
 
 /**
- * What a handshake needs in which nobody is believed and we show nothing. It holds no authorities, since to fill it with all
- * of Node's takes longer than a handshake, and is the same for everybody: nothing of a connection is kept in it.
+ * Returns a TLS context with no trusted CAs and no client certificate, for unverified handshakes. Loading Node's
+ * default CAs would take longer than the handshake. The context is shared, since it holds no connection state.
  */
 export function anybody(minVersion: SecureVersion): SecureContext {
   const context = made.get(minVersion) ?? createSecureContext({ ca: [], minVersion });

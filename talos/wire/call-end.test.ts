@@ -4,7 +4,7 @@ import { millis } from '../../core/values/millis.ts';
 import { CallEnd, type Patience } from './call-end.ts';
 import { SharedAlarm } from './shared-alarm.ts';
 
-/** Much later than three deadlines of 5 ms that began before it. */
+/** Waits well past three 5 ms deadlines. */
 const threeDeadlinesLater = () => once(AbortSignal.timeout(200), 'abort');
 
 const channel = { alarm: new SharedAlarm(), closing: new AbortController().signal };
@@ -17,16 +17,13 @@ function start(patience: Patience, signal?: AbortSignal) {
 }
 
 describe('CallEnd', () => {
-  it.each(['answer', 'silence', 'first'] as const)(
-    'cancels a call of which nothing is heard (%s)',
-    async (patience) => {
-      const { end, cancelled } = start(patience);
-      await threeDeadlinesLater();
-      expect([end.ended, cancelled]).toEqual(['deadline', ['cancelled']]);
-    },
-  );
+  it.each(['answer', 'silence', 'first'] as const)('cancels a call that gets no response (%s)', async (patience) => {
+    const { end, cancelled } = start(patience);
+    await threeDeadlinesLater();
+    expect([end.ended, cancelled]).toEqual(['deadline', ['cancelled']]);
+  });
 
-  it('lets a stream without end be silent once it has begun', async () => {
+  it('lets an endless stream stay idle after its first message', async () => {
     const { end, cancelled } = start('first');
     end.hears();
     end.waits();
@@ -34,7 +31,7 @@ describe('CallEnd', () => {
     expect([end.ended, cancelled]).toEqual([undefined, []]);
   });
 
-  it('cancels a stream that falls silent after a message', async () => {
+  it('cancels a stream that stalls after a message', async () => {
     const { end, cancelled } = start('silence');
     end.hears();
     end.waits();
@@ -42,7 +39,7 @@ describe('CallEnd', () => {
     expect([end.ended, cancelled]).toEqual(['deadline', ['cancelled']]);
   });
 
-  it('counts no silence while it is ours', async () => {
+  it('does not count time that the caller spends on a message', async () => {
     const { end, cancelled } = start('silence');
     end.hears();
     await threeDeadlinesLater();
@@ -50,14 +47,14 @@ describe('CallEnd', () => {
     end.close();
   });
 
-  it('gives the machine a whole deadline from when our own silence has ended', () => {
+  it('allows a full deadline after the caller resumes waiting', () => {
     const rings: (() => void)[] = [];
     const alarm = { ringAfter: (_: number, ring: () => void) => (rings.push(ring), () => undefined) };
     const end = new CallEnd({}, 'silence', { ...channel, alarm });
     end.cancels({ cancel: () => undefined });
     end.hears();
     rings.shift()?.();
-    // Within the second deadline it is the machine's turn again.
+    // The caller resumes waiting during the second deadline period.
     end.waits();
     rings.shift()?.();
     expect([end.ended, rings.length]).toEqual([undefined, 1]);
@@ -65,7 +62,7 @@ describe('CallEnd', () => {
     expect(end.ended).toBe('deadline');
   });
 
-  it('cancels at once at the signal, also a call that begins after it, and nothing that is over', () => {
+  it('cancels on abort, including a call that starts later, but not a finished one', () => {
     const leave = new AbortController();
     const running = start('answer', leave.signal);
     const over = start('answer', leave.signal);

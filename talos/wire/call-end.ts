@@ -5,17 +5,17 @@ import type { SharedAlarm } from './shared-alarm.ts';
 export interface CallOptions {
   readonly signal?: AbortSignal;
   /**
-   * Of a call: from the call to the answer, 10 s when left out. Of a stream that ends by itself: the longest silence,
-   * 30 s when left out. Of a stream that goes on for ever: until its first message, 10 s when left out.
+   * For a unary call, the time until the response (default 10 s). For a finite stream, the idle timeout (default 30 s).
+   * For an endless stream, the time until the first message (default 10 s).
    */
   readonly deadline?: Millis;
-  /** Of a stream that ends by itself: how much may come, and then all of it has to be here by the deadline. */
+  /** Size limit for a finite stream. With it, the deadline applies to the whole stream. */
   readonly budget?: AnswerBudget;
-  /** Takes secrets out of a text that may quote what we sent. */
+  /** Redacts secrets from error text that may quote the request. */
   readonly redact?: (text: string) => string;
 }
 
-/** What the deadline of a call is counted for. */
+/** What the deadline applies to: the response, the whole stream, idle time, or the first message. */
 export type Patience = 'answer' | 'whole' | 'silence' | 'first';
 
 const patienceOf: Readonly<Record<Patience, Millis>> = {
@@ -27,10 +27,10 @@ const patienceOf: Readonly<Record<Patience, Millis>> = {
 
 const telling = seconds(5);
 
-/** Ends a call at the caller's signal, with its channel or at its deadline, and knows which it was. */
+/** Cancels a call when the caller aborts, the channel closes or the deadline passes, and records the cause. */
 export class CallEnd {
   readonly #alarm: Pick<SharedAlarm, 'ringAfter'>;
-  /** The caller's, and that of the channel that is closed. */
+  /** The caller's signal and the channel's close signal. */
   readonly #signals: readonly AbortSignal[];
   readonly #patience: Patience;
   readonly #deadline: Millis;
@@ -53,35 +53,35 @@ export class CallEnd {
     this.#arm();
   }
 
-  /** Why the call was ended on our side; `undefined` while it was not. */
+  /** Why the client cancelled the call, or `undefined` if it did not. */
   get ended(): 'signal' | 'deadline' | undefined {
     return this.#signals.some(({ aborted }) => aborted) ? 'signal' : this.#isLate ? 'deadline' : undefined;
   }
 
-  /** Its deadline is long enough for silence to mean something. */
+  /** Whether the deadline is long enough for a timeout to indicate a dead connection. */
   get isPatient(): boolean {
     return this.#deadline >= telling;
   }
 
-  /** The call that is to end; the last one named. */
+  /** Registers the call to cancel, replacing any earlier one. */
   cancels(call: { cancel(): void }): void {
     this.#cancel = () => call.cancel();
     if (this.ended !== undefined) call.cancel();
   }
 
-  /** A message is here; until `waits` the silence is ours. */
+  /** Pauses the idle timeout while the caller handles a message. */
   hears(): void {
     this.#turns += 1;
     this.#isWaiting = false;
   }
 
-  /** From now on the silence is the machine's, and it has a whole deadline again. */
+  /** Resumes the idle timeout, with at least a full deadline. */
   waits(): void {
     this.#turns += 1;
     this.#isWaiting = true;
   }
 
-  /** The call is over: nothing is cancelled any more. */
+  /** Marks the call as finished, so that nothing is cancelled later. */
   close(): void {
     this.#cancel = undefined;
     this.#disarm();
@@ -90,10 +90,10 @@ export class CallEnd {
 
   readonly #onAbort = () => this.#cancel?.();
 
-  /** Looks again only when a whole deadline has passed, so that a message costs nothing and needs no timer. */
+  /** Checks for activity once per deadline period, so that messages need no timer of their own. */
   #arm(): void {
     const before = this.#turns;
-    // A deadline of gRPC needs the wall clock, which may jump; a real socket is waited for in real time.
+    // gRPC deadlines use the wall clock, which may jump. A real socket needs a monotonic, real-time timer.
     this.#disarm = this.#alarm.ringAfter(this.#deadline, () => {
       if (this.#patience === 'first' && this.#turns > 0) return;
       if (this.#patience === 'silence' && (this.#turns > before || !this.#isWaiting)) {

@@ -6,12 +6,12 @@ import { RebootResponseSchema } from '../gen/machine/power_pb.ts';
 import { envelopeError } from './envelope-error.ts';
 
 describe('envelopeError', () => {
-  it('finds none in an answer of a machine that was asked alone', () => {
+  it('finds no error in a successful single-node response', () => {
     expect(envelopeError(create(RebootResponseSchema, { messages: [{ actorId: 'a' }] }))).toBeUndefined();
     expect(envelopeError(create(DataSchema, { metadata: { hostname: 'node-1' } }))).toBeUndefined();
   });
 
-  it('finds the one of the second node, with its status', () => {
+  it('finds the error and status of the second node', () => {
     const failed = { hostname: '10.0.0.12', error: 'no route', status: { code: status.UNAVAILABLE } };
     const messages = [{ actorId: 'a' }, { metadata: failed }];
     expect(envelopeError(create(RebootResponseSchema, { messages }))).toEqual({
@@ -20,7 +20,7 @@ describe('envelopeError', () => {
     });
   });
 
-  it('finds one in a stream that has no status, or one that gRPC does not have', () => {
+  it('finds an error in a stream message with a missing or unknown status', () => {
     const unknown = { code: status.UNKNOWN, details: 'broken' };
     expect(envelopeError(create(DataSchema, { metadata: { error: 'broken' } }))).toEqual(unknown);
     expect(envelopeError(create(DataSchema, { metadata: { error: 'broken', status: { code: 400 } } }))).toEqual(

@@ -5,7 +5,7 @@ interface Metadata {
   readonly status?: { readonly code: number };
 }
 
-/** Every status that is not OK, by its number. */
+/** Every non-OK status, by number. */
 const failures: ReadonlyMap<number, status> = new Map(
   Object.values(status)
     .filter((code) => typeof code === 'number')
@@ -19,8 +19,8 @@ interface Envelope {
 }
 
 /**
- * The error that a reply of Talos may carry although the call itself went well: in the metadata of the message, or of
- * one of its `messages`. Before 1.14 Copy and Dmesg tell errors in no other way, and every proxy of several nodes does.
+ * Extracts an error from the metadata of a successful response, or of one of its `messages`. Multi-node proxying always
+ * reports errors this way, and so do Copy and Dmesg before Talos 1.14.
  */
 export function envelopeError(message: object): { code: status; details: string } | undefined {
   const { metadata, messages = [] } = message as Envelope;

@@ -7,7 +7,7 @@ import { GrpcChannel } from './grpc-channel.ts';
 
 const cancelled = Object.assign(new Error('cancelled'), { code: status.CANCELLED, details: '', metadata: {} });
 
-/** A connection on which a deadline passes when the test says so; the machine takes requests for as long as it has room. */
+/** A fake connection whose deadlines the test triggers. The server accepts requests until its buffer is full. */
 function connection({ hasRoom }: { readonly hasRoom: boolean }) {
   const rings: (() => void)[] = [];
   const alarm = { ringAfter: (_: number, ring: () => void) => (rings.push(ring), () => undefined) };
@@ -42,7 +42,7 @@ function connection({ hasRoom }: { readonly hasRoom: boolean }) {
 }
 
 describe('callClientStream', () => {
-  it('waits for whoever gives us the requests for as long as that takes', async () => {
+  it('waits indefinitely for the request source', async () => {
     const { channel, passDeadline } = connection({ hasRoom: true });
     const slowly = async function* () {
       yield {};
@@ -52,7 +52,7 @@ describe('callClientStream', () => {
     await expect(callClientStream(channel, MachineService.method.etcdRecover, slowly())).resolves.toEqual({});
   });
 
-  it('gives a machine up that takes nothing more for a whole deadline', async () => {
+  it('times out if the server accepts nothing for a full deadline', async () => {
     const { channel, passDeadline } = connection({ hasRoom: false });
     const source = async function* () {
       yield {};
@@ -65,7 +65,7 @@ describe('callClientStream', () => {
   });
 });
 
-describe('a call that is not answered in time', () => {
+describe('a call that times out', () => {
   const ask = async (deadline: Millis, heardMeanwhile: number) => {
     const { channel, passDeadline, brokenOff, hear } = connection({ hasRoom: true });
     const call = callUnary(channel, MachineService.method.version, {}, { deadline });
@@ -75,11 +75,11 @@ describe('a call that is not answered in time', () => {
     return { brokenOff, passDeadline, hear };
   };
 
-  it('breaks the connection off when nothing at all came over it, so that streams do not wait for ever', async () => {
+  it('destroys the connection if nothing was received, so that streams do not hang', async () => {
     expect((await ask(seconds(10), 0)).brokenOff).toEqual(['connection']);
   });
 
-  it('leaves the connection to others when it is only this call that hangs, or when nobody was patient', async () => {
+  it('keeps the connection if only this call hangs or the deadline was short', async () => {
     const alone = await ask(seconds(10), 1);
     alone.hear(1);
     alone.passDeadline();
@@ -87,7 +87,7 @@ describe('a call that is not answered in time', () => {
     expect((await ask(seconds(1), 0)).brokenOff).toEqual([]);
   });
 
-  it('breaks it off later when what came was the last thing that did', async () => {
+  it('destroys the connection later if nothing more is received', async () => {
     const { brokenOff, passDeadline } = await ask(seconds(10), 1);
     expect(brokenOff).toEqual([]);
     passDeadline();

@@ -25,7 +25,7 @@ type ClientStream<Input extends DescMessage, Output extends DescMessage> = DescM
   output: Output;
 };
 
-/** One request, one answer. Rejects with a fault of talos-faults.ts, also when an OK answer carries an error. */
+/** Makes a unary call. Rejects with a fault from talos-faults.ts, also if an OK response carries an error. */
 export function callUnary<Input extends DescMessage, Output extends DescMessage>(
   channel: GrpcChannel,
   method: Unary<Input, Output>,
@@ -54,7 +54,7 @@ export function callUnary<Input extends DescMessage, Output extends DescMessage>
   });
 }
 
-/** As `callUnary`, but `undefined` instead of a fault when the retry rules say that it was done already. */
+/** Like `callUnary`, but returns `undefined` if the retry rules classify the failure as already done. */
 export async function ensureUnary<Input extends DescMessage, Output extends DescMessage>(
   channel: GrpcChannel,
   method: Unary<Input, Output>,
@@ -69,7 +69,7 @@ export async function ensureUnary<Input extends DescMessage, Output extends Desc
   }
 }
 
-/** Many requests, one answer. The machine sets the pace: a request is asked for when the one before it has left. */
+/** Makes a client-streaming call with backpressure: the next request is pulled only after the previous one was sent. */
 export function callClientStream<Input extends DescMessage, Output extends DescMessage>(
   channel: GrpcChannel,
   method: ClientStream<Input, Output>,
@@ -96,14 +96,14 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
         },
       );
       end.cancels(call);
-      // The answer may come before everything is sent: it is then a refusal, and the rest is not needed.
+      // A response that arrives before everything is sent is a refusal, so the rest is dropped.
       let isAnswered = false;
       const settled = answer.promise.finally(() => {
         isAnswered = true;
       });
       settled.catch(() => undefined);
       const send = async () => {
-        // While the next request is fetched, the silence is ours.
+        // Time spent waiting for the next request does not count toward the idle timeout.
         end.hears();
         for await (const request of requests) {
           isTaken = true;
@@ -127,7 +127,7 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
   );
 }
 
-/** Tells the endpoint to which machine it is to pass the call on. */
+/** Builds the metadata that tells the endpoint which node to proxy the call to. */
 export function routeOf({ node }: GrpcChannel): Metadata {
   const metadata = new Metadata();
   if (node !== undefined) metadata.set('node', node);
@@ -141,8 +141,8 @@ export const contextOf = ({ at }: GrpcChannel, { name }: DescMethod, { redact }:
 });
 
 /**
- * Makes the call at one endpoint after the other for as long as it has not left us, so that nothing is done twice.
- * An endpoint that cannot be reached is not the first choice of the next call either.
+ * Makes a call, failing over to the next endpoint only if it was never sent, so that nothing runs twice. Later calls
+ * also avoid an unreachable endpoint.
  */
 async function overLines<Answer extends object>(
   channel: GrpcChannel,
@@ -171,16 +171,17 @@ async function overLines<Answer extends object>(
   }
 }
 
-/** A channel that was closed makes no call. Fault `talos/cancelled`. */
+/** Throws `talos/cancelled` if the channel is closed. */
 export function refuseClosed({ closing }: GrpcChannel, { at, call }: FaultContext): void {
   if (closing.aborted) throw talosCancelled({ at, call, reason: 'the connection was closed' });
 }
 
 /**
- * Whether the next endpoint may be asked the same. `heard`: how much had come over the line when the wait began. When
- * nothing came since, the other end is taken for gone, and streams that would go on waiting for it break off too: while
- * the kernel repeats what it has sent and nobody has acknowledged, it asks for no sign of life, for a quarter of an hour.
- * What came may have come right before that: then the other end is asked once more.
+ * Handles a failed call and decides whether it may be retried on the next endpoint. `heard` is the connection's byte
+ * count when the wait began. If nothing has arrived since, the peer is presumed dead and the connection is destroyed,
+ * which also fails its streams. TCP keepalive would not notice: the kernel sends no probes while it retransmits
+ * unacknowledged data, which lasts about 15 minutes. If something did arrive, the peer may have died right afterwards,
+ * so it is probed once more.
  */
 export function onFailure(
   thrown: unknown,
@@ -195,7 +196,7 @@ export function onFailure(
   return isLost && end.ended === undefined ? 'next' : 'stop';
 }
 
-/** Breaks the connection off when nothing at all comes after a question that any Talos answers. */
+/** Sends a Version request, which every Talos answers, and destroys the connection if nothing arrives in time. */
 function askForSign({ client, connection }: GrpcLine, { alarm, closing }: GrpcChannel): void {
   if (closing.aborted) return;
   const heard = connection.bytesRead;
@@ -209,7 +210,7 @@ function askForSign({ client, connection }: GrpcLine, { alarm, closing }: GrpcCh
   });
 }
 
-/** The fault of a call; what is not from gRPC, such as a fault of who gave us the requests, stays what it is. */
+/** Converts a gRPC error to a fault. Other errors, such as one from the request source, pass through unchanged. */
 export function faultOfCall(thrown: unknown, end: CallEnd, context: FaultContext): unknown {
   if (!isServiceError(thrown)) return thrown;
   return faultOfGrpc(thrown, { ...context, ...(end.ended === undefined ? {} : { ended: end.ended }) });

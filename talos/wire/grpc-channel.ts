@@ -1,7 +1,7 @@
 import type { Client } from '@grpc/grpc-js';
 import { SharedAlarm } from './shared-alarm.ts';
 
-/** A connection to one endpoint, made by the first call and kept. */
+/** A client for one endpoint. It connects on the first call and stays connected. */
 export interface GrpcLine {
   readonly client: Client;
   /** Host and port of the endpoint. */
@@ -9,21 +9,21 @@ export interface GrpcLine {
   readonly connection: LineConnection;
 }
 
-/** The TCP connection of a line: the last one, when it had to be made again. */
+/** The endpoint's current TCP connection. */
 export interface LineConnection {
-  /** How much has come over it so far; 0 while there is none. */
+  /** Bytes received so far; 0 before it connects. */
   readonly bytesRead: number;
-  /** Ends it without a word, and with it every call that is made over it. The next call makes a new one. */
+  /** Destroys the socket, which fails every call on it. The next call reconnects. */
   breakOff(): void;
 }
 
-/** The way to one machine: itself, or control planes that pass our calls on to it. */
+/** A channel to one machine, either direct or through control planes that proxy the calls. */
 export class GrpcChannel {
-  /** The machine as faults name it. */
+  /** The machine's name in faults. */
   readonly at: string;
-  /** Told to the endpoint, which passes the call on; absent when the endpoint is the machine itself. */
+  /** The node that the endpoint proxies to. Absent for a direct connection. */
   readonly node: string | undefined;
-  /** For the deadlines of its calls. */
+  /** Timer for call deadlines. */
   readonly alarm: Pick<SharedAlarm, 'ringAfter'>;
   readonly #closing = new AbortController();
   readonly #lines: readonly [GrpcLine, ...GrpcLine[]];
@@ -41,7 +41,7 @@ export class GrpcChannel {
     this.#lines = way.lines;
   }
 
-  /** How many endpoints there are. */
+  /** Number of endpoints. */
   get width(): number {
     return this.#lines.length;
   }
@@ -50,7 +50,7 @@ export class GrpcChannel {
     return this.#lines[this.#current] ?? this.#lines[0];
   }
 
-  /** From now on calls take the next endpoint, if nobody has turned away from this one yet. */
+  /** Switches to the next endpoint, unless another call has already switched away from this one. */
   turnFrom(line: GrpcLine): void {
     if (this.line === line) this.#current = (this.#current + 1) % this.#lines.length;
   }
@@ -60,7 +60,7 @@ export class GrpcChannel {
     return this.#closing.signal;
   }
 
-  /** Ends the calls that are under way, too. */
+  /** Also cancels calls in progress. */
   close(): void {
     this.#closing.abort();
     for (const { client } of this.#lines) client.close();

@@ -10,7 +10,7 @@ const faultOf = (code: status, details = 'reason') => {
 };
 
 describe('faultOfGrpc', () => {
-  it('tells what may pass by waiting from what does not', () => {
+  it('distinguishes retryable faults from permanent ones', () => {
     expect(faultOf(status.UNAVAILABLE)).toEqual(['environment', 'talos/unreachable']);
     expect(faultOf(status.FAILED_PRECONDITION)).toEqual(['environment', 'talos/not-ready']);
     expect(faultOf(status.UNKNOWN)).toEqual(['environment', 'talos/failed']);
@@ -21,18 +21,18 @@ describe('faultOfGrpc', () => {
     expect(faultOf(status.PERMISSION_DENIED, 'not authorized')).toEqual(['operator', 'talos/forbidden']);
   });
 
-  it('has an answer for every status code of gRPC', () => {
+  it('maps every gRPC status code', () => {
     const codes = Object.values(status).filter((code) => typeof code === 'number');
     for (const code of codes) expect(faultOf(code)[1]).toMatch(/^talos\//);
     expect(codes).toHaveLength(17);
   });
 
-  it('takes a resource type that this Talos does not have for not supported', () => {
+  it('maps an unknown resource type to talos/not-supported', () => {
     const details = 'resource type "BootIDs.runtime.talos.dev" is not supported';
     expect(faultOf(status.PERMISSION_DENIED, details)).toEqual(['operator', 'talos/not-supported']);
   });
 
-  it('says that our own signal or deadline ended the call, whatever the channel says', () => {
+  it('reports a client abort or deadline regardless of the gRPC status', () => {
     const error = { code: status.CANCELLED, details: 'Cancelled on client' };
     expect(faultOfGrpc(error, { ...about, ended: 'signal' }).code).toBe('talos/cancelled');
     const late = faultOfGrpc(error, { ...about, ended: 'deadline' });
@@ -40,22 +40,22 @@ describe('faultOfGrpc', () => {
     expect(late.message).toContain('no answer in time');
   });
 
-  it('leaves out the words of the library around the reason', () => {
+  it('strips the grpc-js boilerplate from the reason', () => {
     const details = 'No connection established. Last error: Error: read ECONNRESET. Resolution note: ';
     const fault = faultOfGrpc({ code: status.UNAVAILABLE, details }, about);
     expect(fault.message).toBe('The Talos API at 10.0.0.11:50000 did not answer Bootstrap: read ECONNRESET');
   });
 
-  it('claims that nothing was changed only of calls that read, or that were refused', () => {
+  it('reports that nothing changed only for read-only or refused calls', () => {
     const stateOf = (call: string, code = status.UNAVAILABLE) =>
       faultOfGrpc({ code, details: '' }, { at: 'x', call }).state;
-    expect(stateOf('Reset')).toContain('Whether Reset had an effect is not known');
+    expect(stateOf('Reset')).toContain('It is unknown whether Reset took effect');
     expect(stateOf('Reset', status.FAILED_PRECONDITION)).toBe('Nothing was changed by this call.');
     expect(stateOf('List')).toBe('Nothing was changed by this call.');
-    expect(talosGarbled({ at: 'x', call: 'ApplyConfiguration', reason: '' }).state).toContain('is not known');
+    expect(talosGarbled({ at: 'x', call: 'ApplyConfiguration', reason: '' }).state).toContain('is unknown');
   });
 
-  it('redacts before it quotes', () => {
+  it('redacts the reason before quoting it', () => {
     const redact = (text: string) => text.replaceAll('hunter2', '(secret)');
     const fault = faultOfGrpc(
       { code: status.INVALID_ARGUMENT, details: 'line 3: token hunter2' },

@@ -6,13 +6,13 @@ import { talosCancelled, talosUnreachable } from './talos-faults.ts';
 export interface FaultContext {
   readonly at: string;
   readonly call: string;
-  /** We have cancelled it: by the caller's signal, or because the deadline passed. */
+  /** Set if the client cancelled the call, by the caller's signal or at the deadline. */
   readonly ended?: 'signal' | 'deadline';
-  /** Takes secrets out of a text that may quote what we sent. */
+  /** Redacts secrets from error text that may quote the request. */
   readonly redact?: (text: string) => string;
 }
 
-/** A failed call as a fault: `environment` when waiting may help, `operator` when it does not. */
+/** Converts a failed call to a fault, of kind `environment` if a retry may help and `operator` otherwise. */
 export function faultOfGrpc(error: Pick<ServiceError, 'code' | 'details'>, context: FaultContext): Fault {
   const { at, call, ended, redact = (text: string) => text } = context;
   const details = redact(withoutFrame(error.details));
@@ -23,10 +23,10 @@ export function faultOfGrpc(error: Pick<ServiceError, 'code' | 'details'>, conte
 
 const unconnected = 'No connection established. ';
 
-/** The call did not leave this computer: grpc-js found no connection to send it over. */
+/** Whether the call was never sent, because grpc-js had no connection. */
 export const neverLeft = (error: Pick<ServiceError, 'code' | 'details'>): boolean =>
   error.code === status.UNAVAILABLE && error.details.startsWith(unconnected);
 
-/** What went wrong, without the words that grpc-js puts around it when it cannot connect. */
+/** Strips the boilerplate that grpc-js adds to connection errors. */
 const withoutFrame = (details: string): string =>
   details.replace(/^No connection established\. Last error: (Error: )?/, '').replace(/\.? ?Resolution note: ?$/, '');

@@ -8,7 +8,7 @@ import type {
   ServiceDefinition,
 } from '@grpc/grpc-js';
 
-/** What a server implements of a service, named in lowerCamelCase; a method left out is answered UNIMPLEMENTED. */
+/** Server handlers for a service, named in lowerCamelCase. An omitted method returns UNIMPLEMENTED. */
 export type GrpcHandlers<Service extends DescService> = {
   [Name in keyof Service['method']]?: Service['method'][Name] extends {
     methodKind: infer Kind;
@@ -23,7 +23,7 @@ export type GrpcHandlers<Service extends DescService> = {
     : never;
 };
 
-/** A generated method as grpc-js takes it: the path on the wire, and how messages become bytes. */
+/** Converts a generated method to a grpc-js definition: its path and serializers. */
 export function grpcMethod<Input extends DescMessage, Output extends DescMessage>(
   method: DescMethod & { input: Input; output: Output },
 ): MethodDefinition<MessageShape<Input>, MessageShape<Output>> {
@@ -40,7 +40,7 @@ export function grpcMethod<Input extends DescMessage, Output extends DescMessage
   };
 }
 
-/** A generated service as `Server.addService` of grpc-js takes it, keyed as in `GrpcHandlers`. */
+/** Converts a generated service for `Server.addService` in grpc-js, keyed as in `GrpcHandlers`. */
 export function grpcService(service: DescService): ServiceDefinition {
   return Object.fromEntries(service.methods.map((method) => [method.localName, grpcMethod(method)]));
 }

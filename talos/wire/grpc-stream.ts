@@ -14,13 +14,13 @@ type ServerStream<Input extends DescMessage, Output extends DescMessage> = DescM
 };
 
 export interface StreamOptions extends CallOptions {
-  /** The stream never ends by itself: only its first message is waited for with a deadline. */
+  /** The stream never ends by itself, so the deadline applies only to its first message. */
   readonly isEndless?: boolean;
 }
 
 /**
- * One request, the messages of the answer as they come. Ends when the machine ends it well; throws a fault of
- * talos-faults.ts when it breaks off, also in the middle. Leaving the loop ends the call.
+ * Makes a server-streaming call and yields its messages. Throws a fault from talos-faults.ts if the stream fails, even
+ * midway. Leaving the loop cancels the call.
  */
 export async function* openServerStream<Input extends DescMessage, Output extends DescMessage>(
   channel: GrpcChannel,
@@ -44,7 +44,7 @@ export async function* openServerStream<Input extends DescMessage, Output extend
       let heard = line.connection.bytesRead;
       const sent = create(method.input, request);
       const call = line.client.makeServerStreamRequest(path, requestSerialize, deserialize, sent, routeOf(channel));
-      // After we have left, the end of the call has no other listener.
+      // After the loop exits, the cancellation error would otherwise be unhandled.
       call.on('error', () => undefined);
       end.cancels(call);
       try {
@@ -70,7 +70,7 @@ export async function* openServerStream<Input extends DescMessage, Output extend
   }
 }
 
-/** One request, every message of the answer. */
+/** Makes a server-streaming call and collects all its messages. */
 export async function callServerStream<Input extends DescMessage, Output extends DescMessage>(
   channel: GrpcChannel,
   method: ServerStream<Input, Output>,

@@ -10,7 +10,7 @@ import { trueRandom } from '../testing/true-random.ts';
 
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 
-/** The timers of the connections to this port, as Linux tells them: what for (2: keepalive), and in how many 1/100 s. */
+/** Reads the Linux TCP timers of connections to this port: the type (2 is keepalive) and the time left in 1/100 s. */
 function timersOf(port: number): { what: number; hundredths: number }[] {
   const remote = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`;
   return readFileSync('/proc/self/net/tcp', 'utf8')
@@ -22,7 +22,7 @@ function timersOf(port: number): { what: number; hundredths: number }[] {
 }
 
 describe('a connection to Talos', () => {
-  it('is asked by TCP for a sign of life after five seconds of silence', async () => {
+  it('sends a TCP keepalive after five idle seconds', async () => {
     const authority = await createAuthority({ kind: 'ed25519' }, { clock, random: trueRandom });
     const server = await serveTalos({
       authority,

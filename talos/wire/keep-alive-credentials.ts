@@ -6,14 +6,13 @@ import type { LineConnection } from './grpc-channel.ts';
 type CreateConnector = ChannelCredentials['_createSecureConnector'];
 
 /**
- * For how long a connection may be quiet before TCP asks whether the other side is still there. Node then asks once a
- * second and gives up after the tenth time without an answer (TCP_KEEPINTVL 1, TCP_KEEPCNT 10), so that a link whose
- * other end is gone without a word breaks after 15 s. HTTP/2 pings would tell as much, but Talos allows one every five
- * minutes and closes the connection of who sends more (ENHANCE_YOUR_CALM).
+ * Idle time before the first TCP keepalive probe. Node then sends ten probes, one per second (TCP_KEEPINTVL 1,
+ * TCP_KEEPCNT 10), so a dead peer is detected after 15 s. HTTP/2 pings are not an option: Talos allows one every five
+ * minutes and disconnects clients that send more (ENHANCE_YOUR_CALM).
  */
 const quiet = seconds(5);
 
-/** Credentials that behave as the given ones on a TCP connection that is kept under watch. */
+/** Wraps credentials to enable TCP keepalive and to expose the underlying socket. */
 export class KeepAliveCredentials extends ChannelCredentials implements LineConnection {
   readonly #inner: ChannelCredentials;
   #socket: Socket | undefined;

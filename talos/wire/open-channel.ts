@@ -9,20 +9,20 @@ import { GrpcChannel, type GrpcLine } from './grpc-channel.ts';
 import { KeepAliveCredentials } from './keep-alive-credentials.ts';
 import { PinnedCredentials } from './pinned-credentials.ts';
 
-/** Where a machine's Talos API is, and how to prove who we are there. */
+/** The address of a machine's Talos API and the credentials for it. */
 export interface TalosTarget {
-  /** An IP address, or a name that DNS knows; the certificate of who answers has to name it. */
+  /** An IP address or DNS name, which the server certificate must match. */
   readonly address: string;
-  /** 50000 when left out. */
+  /** Defaults to 50000. */
   readonly port?: number;
-  /** Without keys: maintenance mode, in which no authority vouches for a certificate. */
+  /** Omit for maintenance mode, where the server certificate cannot be verified against a CA. */
   readonly keys?: TalosKeys;
   /**
-   * Control planes through which the machine is reached, for one that we cannot reach ourselves. Each has to show a
-   * certificate for its own address; a call that could not be sent to one goes to the next. Only with keys.
+   * Control plane endpoints that proxy to a machine that is not directly reachable. Each must present a certificate for
+   * its own address. A call that could not be sent fails over to the next. Requires `keys`.
    */
   readonly via?: readonly (Pick<Endpoint, 'address'> & { readonly port?: number })[];
-  /** In maintenance mode: the only certificate (PEM) to be believed, from `pinTalos`. */
+  /** In maintenance mode, the only certificate (PEM) to accept, from `pinTalos`. */
   readonly pinned?: string;
 }
 
@@ -36,30 +36,30 @@ export const hostAndPort = (place: Place): string =>
   isIPv6(place.address) ? `[${place.address}]:${portOf(place)}` : `${place.address}:${portOf(place)}`;
 
 const options: ChannelOptions = {
-  // Talos' own limit, both ways.
+  // The limit that Talos uses, in both directions.
   'grpc.max_receive_message_length': 32 * 1024 * 1024,
   'grpc.max_send_message_length': 32 * 1024 * 1024,
-  // A machine of the provisioning network is never behind the operator's web proxy.
+  // Machines on the provisioning network are never behind the operator's HTTP proxy.
   'grpc.enable_http_proxy': 0,
-  // Two channels to one address may hold different keys, and a closed one must not live on in a pool.
+  // Two channels to one address may use different credentials, and a closed one must not survive in a shared pool.
   'grpc.use_local_subchannel_pool': 1,
-  // A machine that reboots answers again within a minute: look often.
+  // A rebooting machine is back within a minute, so retry often.
   'grpc.initial_reconnect_backoff_ms': 500,
   'grpc.max_reconnect_backoff_ms': 5_000,
-  // Nobody reads its traces, which are kept of every call.
+  // channelz traces every call, and nothing reads the traces.
   'grpc.enable_channelz': 0,
 };
 
-/** Of somebody whom nobody vouches for: he has little to say. */
+/** Message size limit for an unauthenticated peer, whose real responses are small. */
 const mostOfStranger = 1024 * 1024;
 
 /**
- * What we ask for by TLS server name indication. An address may not stand there (RFC 6066 3), grpc-js would put it
- * there, and Talos looks only at the one certificate that it has.
+ * The TLS server name (SNI). grpc-js would send the IP address, which RFC 6066 section 3 forbids. Talos has only one
+ * certificate and ignores the name.
  */
 const serverName = 'talos';
 
-/** Opens nothing yet: the connection is made by the first call. */
+/** Creates a channel. It connects on the first call. */
 export function openChannel(target: TalosTarget): GrpcChannel {
   const { via: [first, ...rest] = [], keys } = target;
   if (first === undefined || keys === undefined) {
@@ -83,7 +83,7 @@ function openLine(place: Place, target: TalosTarget): GrpcLine {
 
 const minVersion = 'TLSv1.2';
 
-/** Making one costs half of a handshake, and the same keys open all machines. */
+/** Caches TLS contexts: creating one costs half a handshake, and all machines use the same credentials. */
 const contexts = new WeakMap<object, ReturnType<typeof createSecureContext>>();
 
 function secureLine({ address }: Place, { keys, pinned }: TalosTarget): ChannelCredentials {
@@ -96,6 +96,6 @@ function secureLine({ address }: Place, { keys, pinned }: TalosTarget): ChannelC
     });
   }
   const unjudged = credentials.createFromSecureContext(anybody(minVersion), { rejectUnauthorized: false });
-  // The authority that signed it exists in the machine's memory only and is not sent: the certificate vouches for itself.
+  // The signing CA exists only in the machine's memory and is not sent, so the certificate can only be pinned.
   return pinned === undefined ? unjudged : new PinnedCredentials(unjudged, pinned);
 }

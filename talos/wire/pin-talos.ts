@@ -4,9 +4,10 @@ import type { ProbeOptions } from './probe-tls.ts';
 import { talosFingerprintMismatch } from './talos-faults.ts';
 
 /**
- * The certificate of a machine in maintenance mode, if it is the one with this fingerprint: give it to `connectTalos`
- * as `pinned`, and every connection is to that machine or fails with `talos/foreign-certificate`. With each
- * new address, whenever its clock is set and twice a day the machine takes a new key, and a new fingerprint with it. Fault `talos/fingerprint-mismatch`, `talos/unreachable`.
+ * Fetches the certificate of a machine in maintenance mode and checks its fingerprint. Pass the result to
+ * `connectTalos` as `pinned`; every connection then reaches that machine or fails with `talos/foreign-certificate`. The
+ * machine generates a new key, and so a new fingerprint, when its address changes, when its clock is set, and twice a
+ * day. Throws `talos/fingerprint-mismatch` and `talos/unreachable`.
  */
 export async function pinTalos(
   target: Pick<TalosTarget, 'address' | 'port'>,

@@ -5,14 +5,14 @@ import { ChannelCredentials } from '@grpc/grpc-js';
 type CreateConnector = ChannelCredentials['_createSecureConnector'];
 
 /**
- * Credentials that believe one certificate and no other, whoever signed it and whatever it is dated: a machine in
- * maintenance mode dates its certificate by a clock that nobody may have set yet, and its key is what it is known by.
+ * Credentials that accept exactly one certificate, regardless of its issuer and validity period. A machine in
+ * maintenance mode may not have set its clock yet, and is identified by its key alone.
  */
 export class PinnedCredentials extends ChannelCredentials {
   readonly #inner: ChannelCredentials;
   readonly #pinned: X509Certificate;
 
-  /** `inner` looks at no certificate; `pinned` is PEM. */
+  /** `inner` must not verify certificates. `pinned` is PEM. */
   constructor(inner: ChannelCredentials, pinned: string) {
     super();
     this.#inner = inner;
@@ -36,7 +36,7 @@ export class PinnedCredentials extends ChannelCredentials {
         const shown = connected.socket instanceof TLSSocket ? connected.socket.getPeerX509Certificate() : undefined;
         if (shown?.raw.equals(pinned.raw) === true) return connected;
         connected.socket.destroy();
-        // In OpenSSL's words for a certificate that nobody vouches for.
+        // OpenSSL's error text for an untrusted certificate, which the retry rules match.
         throw new Error('self-signed certificate');
       },
       waitForReady: () => connector.waitForReady(),

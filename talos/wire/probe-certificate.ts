@@ -2,14 +2,14 @@ import { createHash, type X509Certificate } from 'node:crypto';
 import type { TalosTarget } from './open-channel.ts';
 import { type ProbeOptions, probeTls } from './probe-tls.ts';
 
-/** The certificate that a machine shows, whoever signed it. */
+/** The unverified certificate that a machine presents. */
 export interface ShownCertificate {
-  /** As on the machine's console: SHA-256 of the public key (SubjectPublicKeyInfo, RFC 5280 4.1) in base64. */
+  /** As printed on the machine's console: base64 SHA-256 of the SubjectPublicKeyInfo (RFC 5280 4.1). */
   readonly fingerprint: string;
   readonly pem: string;
 }
 
-/** What a machine says who it is. Fault `talos/unreachable`. */
+/** Fetches the certificate that a machine presents, without verifying it. Throws `talos/unreachable`. */
 export const probeCertificate = (
   target: Pick<TalosTarget, 'address' | 'port'>,
   options: ProbeOptions = {},
@@ -19,7 +19,7 @@ export const probeCertificate = (
     watch: (socket, learn, fail) =>
       socket.once('secureConnect', () => {
         const leaf = socket.getPeerX509Certificate();
-        if (leaf === undefined) fail('it shows no certificate');
+        if (leaf === undefined) fail('it presented no certificate');
         else learn({ fingerprint: fingerprintOf(leaf), pem: leaf.toString() });
       }),
   });

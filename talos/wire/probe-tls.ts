@@ -6,19 +6,19 @@ import { talosCancelled, talosUnreachable } from './talos-faults.ts';
 
 export interface ProbeOptions {
   readonly signal?: AbortSignal;
-  /** 10 s when left out. */
+  /** Defaults to 10 s. */
   readonly deadline?: Millis;
 }
 
-/** What is to be learned of a handshake; `watch` listens to the socket, and the first of its two calls counts. */
+/** Defines a TLS probe. `watch` listens on the socket, and the first call to `learn` or `fail` settles the result. */
 export interface Probe<Learned> {
   readonly minVersion: SecureVersion;
   readonly watch: (socket: TLSSocket, learn: (what: Learned) => void, fail: (reason: string) => void) => void;
 }
 
 /**
- * One TLS handshake with whoever answers at the address, in which nobody is believed and nothing is shown or sent. Faults
- * `talos/unreachable`, also for what the probe does not want to learn of, and `talos/cancelled`.
+ * Performs one TLS handshake without verifying the server, presenting a certificate or sending data. Throws
+ * `talos/unreachable` for any error that the probe does not handle, and `talos/cancelled`.
  */
 export function probeTls<Learned>(
   target: Pick<TalosTarget, 'address' | 'port'>,

@@ -5,11 +5,11 @@ import { meaningOf, retryRules, ruleFor } from './retry-rules.ts';
 const about = { at: '10.0.0.11:50000', call: 'Bootstrap', reason: 'because' };
 
 describe('the retry rules', () => {
-  it('give faults that say the same as the rule', () => {
+  it('produce faults whose kind agrees with the rule', () => {
     for (const { means, fault } of retryRules) expect(meaningOf(fault(about))).toBe(means);
   });
 
-  it('have an answer for every status of every call, and for one that gRPC does not have yet', () => {
+  it('cover every status of every call, including unknown statuses', () => {
     const failures = Object.values(status).filter((code) => typeof code === 'number' && code !== status.OK);
     const general = retryRules.filter(({ calls, text }) => calls === undefined && text === undefined);
     expect(general.map(({ code }) => code).sort((a, b) => a - b)).toEqual(failures);

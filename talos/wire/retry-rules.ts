@@ -17,11 +17,11 @@ import {
   talosUnreachable,
 } from './talos-faults.ts';
 
-/** What the failure of a call says: try again later, there is nothing left to do, or trying again is of no use. */
+/** How to handle a failed call: retry later, treat it as already done, or give up. */
 export type Meaning = 'wait' | 'done' | 'stop';
 
 export interface RetryRule {
-  /** Names of methods; every one when left out. */
+  /** Method names. Defaults to all methods. */
   readonly calls?: readonly string[];
   readonly code: status;
   readonly text?: RegExp;
@@ -29,7 +29,7 @@ export interface RetryRule {
   readonly fault: typeof talosRefused;
 }
 
-/** Deletions: what is not there need not be deleted. */
+/** Delete calls, for which a missing target means success. */
 const deletions = [
   'EtcdRemoveMemberByID',
   'MetaDelete',
@@ -41,18 +41,18 @@ const deletions = [
 ];
 
 /**
- * Every way in which a call may fail; the first rule that fits counts, and the last ones fit every call. Texts: OpenSSL
- * as in Node 24, Talos 1.11 to 1.14, COSI.
+ * Classifies failed calls. The first matching rule wins, and the last rules match any call. The patterns match error
+ * text from OpenSSL (Node 24), Talos 1.11 to 1.14 and COSI.
  */
 export const retryRules: readonly RetryRule[] = [
-  // RFC 8446 6.2 alert 116; a Go server with TLS 1.2 says bad_certificate.
+  // RFC 8446 6.2 alert 116. With TLS 1.2, a Go server sends bad_certificate instead.
   {
     code: status.UNAVAILABLE,
     text: /certificate[ _]required|alert bad certificate|alert number (42|116)/i,
     means: 'stop',
     fault: talosCertificateRequired,
   },
-  // RFC 8446 6.2 alert 45: what the machine finds when it looks at our certificate.
+  // RFC 8446 6.2 alert 45: the machine considers the client certificate expired.
   {
     code: status.UNAVAILABLE,
     text: /alert certificate expired|alert number 45/i,
@@ -65,35 +65,35 @@ export const retryRules: readonly RetryRule[] = [
     means: 'stop',
     fault: talosForeignCertificate,
   },
-  // Certificates of machines live for a day: after a while without power, or with a wrong clock, this passes.
+  // Machine certificates last a day, so this is transient after a long power-off or with a wrong clock.
   {
     code: status.UNAVAILABLE,
     text: /certificate has expired|certificate is not yet valid/i,
     means: 'wait',
     fault: talosCertificateOutOfDate,
   },
-  // A machine that was just given another address has a new certificate soon.
+  // A machine whose address just changed will soon issue a new certificate.
   {
     code: status.UNAVAILABLE,
     text: /does not match certificate's altnames/i,
     means: 'wait',
     fault: talosOtherNode,
   },
-  // grpc-js, of a connection that was lost in the middle, but for ECONNRESET and ETIMEDOUT, which it calls UNAVAILABLE.
+  // How grpc-js reports a connection lost mid-call, except for ECONNRESET and ETIMEDOUT, which are UNAVAILABLE.
   {
     code: status.INTERNAL,
     text: /^Received RST_STREAM with code \d+ (triggered by internal client error|\(Call ended without gRPC status\))/,
     means: 'wait',
     fault: talosUnreachable,
   },
-  // COSI in Talos: a resource type, or a namespace, that this version does not have.
+  // COSI: this Talos version lacks the resource type or namespace.
   { code: status.PERMISSION_DENIED, text: /is not supported/, means: 'stop', fault: talosNotSupported },
-  // Before 1.13 a machine in maintenance mode takes messages of 4 MiB; every other limit is 32 MiB.
+  // Before 1.13, maintenance mode limits messages to 4 MiB. Every other limit is 32 MiB.
   { code: status.RESOURCE_EXHAUSTED, text: /larger than/i, means: 'stop', fault: talosRefused },
   { calls: deletions, code: status.NOT_FOUND, means: 'done', fault: talosAlreadyGone },
-  // LVM and MD answer so too; what exists has not been deleted.
+  // LVM and MD can also return this status, which means that the target was not deleted.
   { calls: deletions, code: status.ALREADY_EXISTS, means: 'stop', fault: talosRefused },
-  // Names that we made up or were given: an image, a disk. They do not appear by waiting.
+  // The caller chose the image or disk name, so waiting will not make it appear.
   { calls: ['Pull', 'ImagePull', 'BlockDeviceWipe'], code: status.NOT_FOUND, means: 'stop', fault: talosRefused },
 
   { code: status.CANCELLED, means: 'wait', fault: talosUnreachable },
@@ -101,7 +101,7 @@ export const retryRules: readonly RetryRule[] = [
   { code: status.INVALID_ARGUMENT, means: 'stop', fault: talosRefused },
   { code: status.DEADLINE_EXCEEDED, means: 'wait', fault: talosUnreachable },
   { code: status.NOT_FOUND, means: 'wait', fault: talosNotFound },
-  // Whether it was for this cluster is for the caller to know: etcd data does not tell.
+  // The caller must check that it was done for this cluster; the presence of etcd data does not show that.
   { code: status.ALREADY_EXISTS, means: 'done', fault: talosAlreadyExists },
   { code: status.PERMISSION_DENIED, means: 'stop', fault: talosForbidden },
   { code: status.RESOURCE_EXHAUSTED, means: 'wait', fault: talosFailed },
@@ -115,7 +115,7 @@ export const retryRules: readonly RetryRule[] = [
   { code: status.UNAUTHENTICATED, means: 'stop', fault: talosForbidden },
 ];
 
-/** A status that is in no rule, such as one of a future gRPC. */
+/** Fallback for a status without a rule, such as one from a future gRPC version. */
 const unknownStatus: RetryRule = { code: status.UNKNOWN, means: 'wait', fault: talosFailed };
 
 export function ruleFor({ code, call, details }: { code: status; call: string; details: string }): RetryRule {
@@ -128,6 +128,6 @@ export function ruleFor({ code, call, details }: { code: status; call: string; d
 
 const doneCodes: readonly string[] = ['talos/already-exists', 'talos/already-gone'];
 
-/** What a fault of a call says about calling again. */
+/** Classifies a fault for retrying. */
 export const meaningOf = ({ kind, code }: Fault): Meaning =>
   kind === 'environment' ? 'wait' : doneCodes.includes(code) ? 'done' : 'stop';

@@ -7,7 +7,7 @@ const alarm = new SharedAlarm();
 const ringOf = (span: number) => new Promise<void>((resolve) => void alarm.ringAfter(millis(span), resolve));
 
 describe('SharedAlarm', () => {
-  it('rings for everybody who waits, also for one who comes later, and not before the span is over', async () => {
+  it('fires every callback, including one added later, and never early', async () => {
     const before = performance.now();
     const first = ringOf(20).then(() => performance.now());
     await once(AbortSignal.timeout(8), 'abort');
@@ -17,7 +17,7 @@ describe('SharedAlarm', () => {
     expect((await second) - between).toBeGreaterThanOrEqual(19);
   });
 
-  it('rings for nobody who took it back, and again after all have gone', async () => {
+  it('skips cancelled callbacks and works again after becoming idle', async () => {
     const rung: string[] = [];
     alarm.ringAfter(millis(5), () => rung.push('taken back'))();
     alarm.ringAfter(millis(5), () => rung.push('stayed'));

@@ -2,19 +2,19 @@ import { type Millis, millis } from '../../core/values/millis.ts';
 
 const parts = 4;
 
-/** Who waits for the same span: the newest part of a span first. */
+/** Callbacks with the same timeout, in time buckets, newest first. */
 interface Waiting {
   readonly parts: Set<() => void>[];
 }
 
 /**
- * Rings for the calls of one connection. They wait for deadlines that hardly one of them reaches, and a timer of Node
- * that is not needed any more would hold its memory until then: here all who wait equally long share one.
+ * A coarse timer for the call deadlines of one connection. Few calls reach their deadline, and an unused Node timer
+ * would hold its memory until then, so all calls with the same timeout share one timer.
  */
 export class SharedAlarm {
   readonly #waitingFor = new Map<Millis, Waiting>();
 
-  /** Rings once after the span, at the latest a quarter of it later, in real time; the returned function takes that back. */
+  /** Calls `ring` once after `span` of real time, at most 25% late. The returned function cancels it. */
   ringAfter(span: Millis, ring: () => void): () => void {
     const part = (this.#waitingFor.get(span) ?? this.#begin(span)).parts[0];
     part?.add(ring);

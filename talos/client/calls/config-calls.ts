@@ -10,39 +10,39 @@ import { talosGarbled, talosRefused } from '../../wire/talos-faults.ts';
 import { enumName } from '../resources/enum-name.ts';
 
 /**
- * When a config takes effect, in Talos' words. Talos 1.14 knows no REBOOT once the machine is configured. TRY takes the
- * config back when the time is over; in maintenance mode it would install and then forget the config, and is refused.
+ * Talos apply modes. Talos 1.14 does not support REBOOT on a configured machine. TRY reverts the config after a
+ * timeout; it is refused in maintenance mode, where it would install Talos and then discard the config.
  */
 export type ApplyMode = keyof typeof Mode;
 
 export interface ApplyRequest {
   readonly config: string;
   readonly mode: ApplyMode;
-  /** Says what would happen, and changes nothing. */
+  /** Reports what would happen without changing anything. */
   readonly dryRun?: boolean;
-  /** For TRY: one minute when left out. */
+  /** Timeout for TRY. Defaults to one minute. */
   readonly tryFor?: Millis;
 }
 
 export interface ApplyResult {
-  /** The mode that Talos used: in maintenance mode REBOOT and AUTO become NO_REBOOT. */
+  /** The mode that Talos used. In maintenance mode, REBOOT and AUTO become NO_REBOOT. */
   readonly mode: ApplyMode;
-  /** In Talos' words; of a dry run, what would change. It may quote secrets of the config in use: never to be recorded. */
+  /** The message from Talos; for a dry run, the diff. It may quote secrets from the live config, so never record it. */
   readonly details: string;
   readonly warnings: readonly string[];
 }
 
 export interface ConfigCalls {
-  /** Resolves when Talos accepted the config, which is long before it is in effect. */
+  /** Resolves when Talos has accepted the config, which is long before it takes effect. */
   applyConfiguration(request: ApplyRequest, options?: CallOptions): Promise<ApplyResult>;
-  /** A new client certificate, made on a control plane. */
+  /** Issues a new client certificate on a control plane. */
   generateClientKeys(
     request: { roles: readonly string[]; lifetime: Millis },
     options?: CallOptions,
   ): Promise<TalosKeys>;
-  /** Keys 12 to 14 are free for users; at most 255. */
+  /** Writes a META key (at most 255). Keys 12 to 14 are reserved for users. */
   metaWrite(entry: { key: number; value: string }, options?: CallOptions): Promise<void>;
-  /** Also resolves when there is no such key. */
+  /** Also succeeds if the key does not exist. */
   metaDelete(key: number, options?: CallOptions): Promise<void>;
 }
 
@@ -52,7 +52,7 @@ export function configCalls(channel: GrpcChannel, { isMaintenance }: { isMainten
   return {
     async applyConfiguration({ config, mode, dryRun = false, tryFor = minutes(1) }, options = {}) {
       if (isMaintenance && mode === 'TRY') {
-        const reason = 'in maintenance mode TRY installs the machine and then forgets the config';
+        const reason = 'in maintenance mode, TRY would install Talos and then discard the config';
         throw talosRefused({ at, call: 'ApplyConfiguration', reason });
       }
       const redact = redactorFor(config);
@@ -68,7 +68,8 @@ export function configCalls(channel: GrpcChannel, { isMaintenance }: { isMainten
         { ...options, redact },
       );
       const [applied] = messages;
-      if (applied === undefined) throw talosGarbled({ at, call: 'ApplyConfiguration', reason: 'it says nothing' });
+      if (applied === undefined)
+        throw talosGarbled({ at, call: 'ApplyConfiguration', reason: 'the response is empty' });
       return {
         mode: enumName(Mode, applied.mode, { at, call: 'ApplyConfiguration' }),
         details: redact(applied.modeDetails),
@@ -84,7 +85,7 @@ export function configCalls(channel: GrpcChannel, { isMaintenance }: { isMainten
       );
       const [made] = messages;
       if (made === undefined || made.key.length === 0) {
-        throw talosGarbled({ at, call: 'GenerateClientConfiguration', reason: 'no key is in it' });
+        throw talosGarbled({ at, call: 'GenerateClientConfiguration', reason: 'the response has no key' });
       }
       const text = (bytes: Uint8Array) => Buffer.from(bytes).toString('utf8');
       return { ca: text(made.ca), cert: text(made.crt), key: text(made.key) };

@@ -11,21 +11,21 @@ import { type FollowEvent, followResources } from '../resources/follow-resources
 import { takeTurn } from '../resources/share-turns.ts';
 import { SpecCache } from '../resources/spec-cache.ts';
 
-/** The machine's state, which anybody of the role os:reader may read as far as it is not sensitive. */
+/** Reads the machine's COSI resources. The role os:reader can read all that are not sensitive. */
 export interface CosiCalls {
-  /** `undefined` when there is no such resource. */
+  /** Returns `undefined` if the resource does not exist. */
   cosiGet(resource: ResourceKind & { id: string }, options?: CallOptions): Promise<CosiResource | undefined>;
-  /** `talos/not-supported` when this Talos has no such type; `listIfSupported` tells that as a value. */
+  /** Throws `talos/not-supported` if this Talos version lacks the type. `listIfSupported` returns that as a value. */
   cosiList(kind: ResourceKind, options?: CallOptions): Promise<readonly CosiResource[]>;
   /**
-   * What is there now, then `bootstrapped`, then every change until the machine or the caller ends it. With an `id`:
-   * that one resource, `destroyed` when it is not there, and no `bootstrapped`. Breaks off at a reboot: `cosiFollow` goes on.
+   * Yields the existing resources, then `bootstrapped`, then every change until the machine or the caller ends the
+   * watch. With an `id`, watches only that resource, yields `destroyed` if it does not exist, and omits `bootstrapped`.
+   * Fails on a reboot; use `cosiFollow` to reconnect.
    */
   cosiWatch(watched: ResourceKind & { id?: string }, options?: CallOptions): AsyncGenerator<CosiEvent, void, undefined>;
   /**
-   * Every change of the resources of one type, across reboots and for as long as the caller likes: what went away while
-   * nobody watched is told as `destroyed`, what is as it was is not told again. Faults that are not of the environment
-   * end it.
+   * Watches one resource type across reboots until the caller aborts. After a reconnect, resources that disappeared are
+   * reported as `destroyed` and unchanged ones are not repeated. Any fault that is not of kind `environment` ends it.
    */
   cosiFollow(
     kind: ResourceKind,
@@ -63,7 +63,7 @@ export function cosiCalls(channel: GrpcChannel): CosiCalls {
       const messages = openServerStream(
         channel,
         state.watch,
-        // From version 1 on the machine says when everything that exists was told.
+        // From API version 1, the machine signals the end of the initial contents.
         { namespace, type, apiVersion: 1, ...what },
         { ...options, isEndless: true },
       );

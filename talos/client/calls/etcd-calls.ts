@@ -9,18 +9,18 @@ import { talosGarbled } from '../../wire/talos-faults.ts';
 import { enumName } from '../resources/enum-name.ts';
 
 export interface EtcdMember {
-  /** All 64 bits are used. */
+  /** Uses all 64 bits. */
   readonly id: bigint;
   readonly hostname: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
-  /** Receives the data but has no vote yet. */
+  /** A learner replicates data but does not vote. */
   readonly isLearner: boolean;
 }
 
 export interface EtcdStatus {
   readonly memberId: bigint;
-  /** `undefined` when nobody leads. */
+  /** `undefined` if there is no leader. */
   readonly leader?: bigint;
   readonly isLearner: boolean;
   readonly sizeBytes: bigint;
@@ -39,45 +39,45 @@ export interface EtcdAlarm {
 }
 
 export interface BootstrapRequest {
-  /** Begin with the snapshot that `etcdRecover` has sent. */
+  /** Bootstrap from the snapshot that `etcdRecover` uploaded. */
   readonly recover?: boolean;
-  /** The snapshot is a copy of the database file, which has no hash at its end. */
+  /** Needed if the snapshot is a copy of the database file, which has no trailing hash. */
   readonly skipHashCheck?: boolean;
 }
 
-/** etcd on one control plane; other machines answer `talos/not-supported`. */
+/** etcd calls on one control plane. Other machines fail with `talos/not-supported`. */
 export interface EtcdCalls {
   /**
-   * Starts a new etcd cluster there; resolves when that has begun. `talos/already-exists` when the machine has etcd
-   * data, of whatever cluster.
+   * Bootstraps a new etcd cluster and resolves once that has started. Throws `talos/already-exists` if the machine has
+   * etcd data from any cluster.
    */
   bootstrap(options?: CallOptions & BootstrapRequest): Promise<void>;
-  /** `local`: as this member alone knows it, without asking the cluster. */
+  /** With `local`, returns this member's own view without querying the cluster. */
   etcdMembers(options?: CallOptions & { local?: boolean }): Promise<readonly EtcdMember[]>;
   etcdStatus(options?: CallOptions): Promise<EtcdStatus>;
-  /** For a member whose machine is gone. Also resolves when it is no member any more. */
+  /** Removes a member whose machine is gone. Also succeeds if it was already removed. */
   etcdRemoveMember(id: bigint, options?: CallOptions): Promise<void>;
-  /** For a live member: leaves, stops etcd and deletes its data. Waits 5 minutes. */
+  /** Makes a live member leave the cluster, stop etcd and delete its data. Times out after 5 minutes. */
   etcdLeave(options?: CallOptions): Promise<void>;
-  /** The name of the member that leads from now on; `undefined` when this one did not lead. */
+  /** Returns the name of the new leader, or `undefined` if this member was not the leader. */
   etcdForfeitLeadership(options?: CallOptions): Promise<string | undefined>;
   etcdAlarms(options?: CallOptions): Promise<readonly EtcdAlarm[]>;
-  /** The alarms that were taken back. */
+  /** Returns the alarms that were disarmed. */
   etcdDisarmAlarms(options?: CallOptions): Promise<readonly EtcdAlarm[]>;
-  /** Blocks this member for as long as it takes: one at a time. Waits 5 minutes. */
+  /** Blocks the member while it runs, so defragment one member at a time. Times out after 5 minutes. */
   etcdDefragment(options?: CallOptions): Promise<void>;
-  /** Cluster version after it, such as `3.5`. */
+  /** Returns the resulting cluster version, such as `3.5`. */
   etcdDowngrade(
     request: { step: 'validate' | 'enable'; version: string } | { step: 'cancel' },
     options?: CallOptions,
   ): Promise<string>;
-  /** The database, piece by piece. Complete only when the loop ends without a fault. */
+  /** Streams a snapshot in chunks. It is complete only if the iteration ends without a fault. */
   etcdSnapshot(options?: CallOptions): AsyncGenerator<Uint8Array, void, undefined>;
-  /** Sends a snapshot to the machine that is going to be bootstrapped from it. */
+  /** Uploads a snapshot to the machine that will be bootstrapped from it. */
   etcdRecover(snapshot: AsyncIterable<Uint8Array>, options?: CallOptions): Promise<void>;
 }
 
-/** Without a leader etcd says so only after 14 s. */
+/** etcd takes 14 s to report that it has no leader. */
 const leaderless = { deadline: seconds(20) };
 
 export function etcdCalls(channel: GrpcChannel): EtcdCalls {
@@ -112,7 +112,7 @@ export function etcdCalls(channel: GrpcChannel): EtcdCalls {
     async etcdStatus(options) {
       const { messages } = await callUnary(channel, machine.etcdStatus, {}, options);
       const status = messages[0]?.memberStatus;
-      if (status === undefined) throw talosGarbled({ at, call: 'EtcdStatus', reason: 'it says nothing' });
+      if (status === undefined) throw talosGarbled({ at, call: 'EtcdStatus', reason: 'the response is empty' });
       return {
         memberId: status.memberId,
         ...(status.leader === 0n ? {} : { leader: status.leader }),

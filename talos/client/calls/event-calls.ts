@@ -8,26 +8,26 @@ import { openServerStream } from '../../wire/grpc-stream.ts';
 import { decodeEvent, type TalosEvent } from '../talos-event.ts';
 
 export interface EventsRequest {
-  /** How many of the kept events come first; `all`: all since the boot, of which 1000 are kept. */
+  /** Number of past events to replay first. `all` replays those since boot, of which Talos retains 1000. */
   readonly past?: number | 'all';
-  /** Begin after this event; its id comes from an event of the same boot. */
+  /** Start after the event with this ID, which must be from the same boot. */
   readonly after?: string;
-  /** Only what the call that was answered with this id has caused. */
+  /** Only events caused by the call that returned this actor ID. */
   readonly actorId?: string;
 }
 
 export interface HealthRequest {
   readonly controlPlanes: readonly string[];
   readonly workers: readonly string[];
-  /** How long the machine tries by itself. */
+  /** How long the machine keeps retrying the checks. */
   readonly patience: Millis;
   readonly onMessage?: (message: string) => void;
 }
 
 export interface EventCalls {
-  /** Ends with the connection, at a reboot for instance. Unknown kinds of events are left out. */
+  /** Streams events until the connection ends, for example on a reboot. Unknown event types are skipped. */
   events(request?: EventsRequest, options?: CallOptions): AsyncGenerator<TalosEvent, void, undefined>;
-  /** Lets a control plane check the whole cluster. A check that fails until the end is the fault. */
+  /** Runs the cluster health check on a control plane. Throws if a check still fails at the timeout. */
   checkHealth(request: HealthRequest, options?: CallOptions): Promise<void>;
 }
 
@@ -51,7 +51,7 @@ export function eventCalls(channel: GrpcChannel): EventCalls {
         clusterInfo: { controlPlaneNodes: [...controlPlanes], workerNodes: [...workers] },
       };
       const messages = openServerStream(channel, ClusterService.method.healthCheck, request, {
-        // It says something whenever a check changes its mind, which may take as long as all of it.
+        // The machine sends a message only when a check changes state, so it may be silent for the whole timeout.
         deadline: millis(patience + minutes(1)),
         ...options,
       });

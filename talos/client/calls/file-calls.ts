@@ -7,21 +7,21 @@ import { openServerStream } from '../../wire/grpc-stream.ts';
 
 export interface FileEntry {
   readonly path: string;
-  /** Seen from the root of the listing. */
+  /** Relative to the root of the listing. */
   readonly relativePath: string;
   readonly sizeBytes: bigint;
   /** Unix permission bits. */
   readonly permissions: number;
   readonly isDirectory: boolean;
-  /** Where a symbolic link points. */
+  /** Target of a symbolic link. */
   readonly linksTo?: string;
-  /** Why this entry could not be looked at; the others are not concerned. */
+  /** Why this entry could not be read. Other entries are unaffected. */
   readonly error?: string;
 }
 
 export interface ListFilesRequest {
   readonly root: string;
-  /** How deep below the root; only what is in it when left out. */
+  /** Recursion depth below the root. By default, only direct children are listed. */
   readonly depth?: number;
   readonly types?: readonly (keyof typeof FileType)[];
 }
@@ -29,21 +29,21 @@ export interface ListFilesRequest {
 export interface LogsRequest {
   /** `etcd`, `kubelet`, `apid`, … */
   readonly service: string;
-  /** The last lines; all that is kept when left out. */
+  /** Number of trailing lines. Defaults to all that are retained. */
   readonly lastLines?: number;
-  /** Goes on until the caller leaves. Then no deadline counts: a quiet service is not a broken one. */
+  /** Streams until the caller stops. No idle timeout applies, because a healthy service may log nothing. */
   readonly follow?: boolean;
 }
 
 type Pieces = AsyncGenerator<Uint8Array, void, undefined>;
 
-/** What is on the machine, in pieces that are cut anywhere. Complete only when the loop ends without a fault. */
+/** Reads files and logs as chunks split at arbitrary points. Complete only if the iteration ends without a fault. */
 export interface FileCalls {
   dmesg(request?: { follow?: boolean; onlyNew?: boolean }, options?: CallOptions): Pieces;
   logs(request: LogsRequest, options?: CallOptions): Pieces;
   readFile(path: string, options?: CallOptions): Pieces;
   listFiles(request: ListFilesRequest, options?: CallOptions): AsyncGenerator<FileEntry, void, undefined>;
-  /** A gzip of a tar archive of everything below the path. */
+  /** Streams a gzipped tar archive of everything under the path. */
   copyOut(path: string, options?: CallOptions): Pieces;
 }
 

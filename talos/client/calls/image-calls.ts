@@ -16,12 +16,12 @@ export interface StoredImage {
   readonly sizeBytes: bigint;
 }
 
-/** How far one layer of an image is. */
+/** Pull progress of one image layer. */
 export interface LayerProgress {
   readonly layer: string;
   readonly status: keyof typeof LayerStatus;
   readonly bytes: bigint;
-  /** 0 while it is not known. */
+  /** 0 while unknown. */
   readonly totalBytes: bigint;
 }
 
@@ -31,20 +31,20 @@ export interface PullRequest {
   readonly onProgress?: (progress: LayerProgress) => void;
 }
 
-/** Images on the machine. Talos 1.13 and later; before that the two `legacy` calls. */
+/** Manages images on the machine. Requires Talos 1.13 or later; older versions have only the two `legacy` calls. */
 export interface ImageCalls {
   images(instance: ContainerdInstance, options?: CallOptions): Promise<readonly StoredImage[]>;
-  /** Resolves to the reference with its digest. `talos/refused` when the registry has no such image. */
+  /** Returns the reference with its digest. Throws `talos/refused` if the registry does not have the image. */
   pullImage(request: PullRequest, options?: CallOptions): Promise<string>;
-  /** Sends an image (an OCI or Docker archive) to the machine, for racks without a registry; resolves to its name. */
+  /** Uploads an OCI or Docker image archive, for racks without a registry. Returns the image name. */
   importImage(
     request: { archive: AsyncIterable<Uint8Array>; into: ContainerdInstance },
     options?: CallOptions,
   ): Promise<string>;
-  /** Also resolves when it is not there. */
+  /** Also succeeds if the image does not exist. */
   removeImage(request: { image: string; from: ContainerdInstance }, options?: CallOptions): Promise<void>;
   legacyImages(instance: 'system' | 'cri', options?: CallOptions): Promise<readonly StoredImage[]>;
-  /** Without a word until it is done, for which it waits 15 minutes. */
+  /** Reports no progress. Times out after 15 minutes. */
   legacyPullImage(request: { image: string; into: 'system' | 'cri' }, options?: CallOptions): Promise<void>;
 }
 
@@ -60,7 +60,7 @@ export function imageCalls(channel: GrpcChannel): ImageCalls {
     async pullImage({ image, into, onProgress }, options) {
       const request = { containerd: containerdInstances[into], imageRef: image };
       let pulled: string | undefined;
-      // A registry may be slow to begin.
+      // A registry may be slow to respond.
       const patient = { deadline: minutes(5), ...options };
       for await (const { response } of openServerStream(channel, images.pull, request, patient)) {
         if (response.case === 'name') pulled = response.value;
@@ -70,7 +70,7 @@ export function imageCalls(channel: GrpcChannel): ImageCalls {
         const status = enumName(LayerStatus, progress.status, { at, call: 'Pull' });
         onProgress?.({ layer, status, bytes: progress.offset, totalBytes: progress.total });
       }
-      if (pulled === undefined) throw talosStreamCut({ at, call: 'Pull', reason: 'no name of the image came' });
+      if (pulled === undefined) throw talosStreamCut({ at, call: 'Pull', reason: 'the response has no image name' });
       return pulled;
     },
     async importImage({ archive, into }, options) {

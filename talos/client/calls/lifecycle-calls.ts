@@ -8,7 +8,7 @@ import { type ContainerdInstance, containerdInstances } from '../containerd-inst
 import { LineSplitter } from '../line-splitter.ts';
 
 export interface InstallerRequest {
-  /** The installer image. It has to be on the machine already: `pullImage`. */
+  /** The installer image. Pull it to the machine first with `pullImage`. */
   readonly image: string;
   readonly from: ContainerdInstance;
   /** The installer's output, line by line. */
@@ -16,14 +16,14 @@ export interface InstallerRequest {
 }
 
 /**
- * Runs an installer on the machine; Talos 1.13 and later. Nothing is drained, etcd is not asked, and nothing reboots:
- * that is the caller's. One at a time, `talos/not-ready` otherwise. `talos/installer-failed` with the end of its output;
- * `talos/stream-cut` when nobody knows how it ended.
+ * Runs an installer on the machine (Talos 1.13 and later). Draining, checking etcd and rebooting are up to the caller.
+ * Throws `talos/not-ready` if another installer is running, `talos/installer-failed` with the last lines of output, and
+ * `talos/stream-cut` if the outcome is unknown.
  */
 export interface LifecycleCalls {
-  /** To a disk of a machine that has no Talos yet, `talos/already-exists` otherwise. */
+  /** Installs Talos to a disk. Throws `talos/already-exists` if the machine is already installed. */
   lifecycleInstall(request: InstallerRequest & { disk: string }, options?: CallOptions): Promise<void>;
-  /** Beside what runs, for the next boot. */
+  /** Installs the new version alongside the running one, for the next boot. */
   lifecycleUpgrade(request: InstallerRequest, options?: CallOptions): Promise<void>;
 }
 
@@ -34,7 +34,7 @@ export function lifecycleCalls(channel: GrpcChannel): LifecycleCalls {
     containerd: containerdInstances[from],
     source: { imageName: image },
   });
-  // An installer that writes to a slow disk says nothing for a while.
+  // An installer that writes to a slow disk can be silent for a long time.
   const patient = (options?: CallOptions) => ({ deadline: minutes(5), ...options });
   return {
     lifecycleInstall({ disk, ...request }, options) {
@@ -49,10 +49,10 @@ export function lifecycleCalls(channel: GrpcChannel): LifecycleCalls {
   };
 }
 
-/** How many of the last lines a fault quotes. */
+/** Number of trailing output lines that a fault quotes. */
 const quoted = 5;
 
-/** The status of the call is OK whatever the installer did: only its exit code tells. */
+/** Follows the installer to its exit code. The gRPC status is OK even if the installer failed. */
 async function watchInstaller(
   messages: AsyncIterable<{ progress?: LifecycleServiceInstallProgress | undefined }>,
   { onLine }: InstallerRequest,
@@ -70,6 +70,6 @@ async function watchInstaller(
     if (progress?.response.case === 'exitCode') exitCode = progress.response.value;
   }
   lines.end();
-  if (exitCode === undefined) throw talosStreamCut({ ...about, reason: 'no exit code of the installer came' });
+  if (exitCode === undefined) throw talosStreamCut({ ...about, reason: 'the installer reported no exit code' });
   if (exitCode !== 0) throw talosInstallerFailed({ ...about, exitCode, output: last.join(' / ') });
 }

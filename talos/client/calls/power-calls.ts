@@ -10,39 +10,42 @@ import { callUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 
 export interface ResetRequest {
-  /** Cordon, drain and leave etcd first; without it a control plane leaves a dead member behind. */
+  /** Cordon, drain and leave etcd first. Without this, a control plane leaves a dead etcd member behind. */
   readonly graceful: boolean;
-  /** Afterwards; otherwise the machine powers off. */
+  /** Reboot after the reset instead of powering off. */
   readonly reboot: boolean;
   readonly wipe: keyof typeof WipeMode;
-  /** Labels such as EPHEMERAL; the whole system disk when left out. Not with USER_DISKS. */
+  /** Partition labels, such as EPHEMERAL. Defaults to the whole system disk. Not valid with USER_DISKS. */
   readonly partitions?: readonly string[];
-  /** Device paths such as /dev/sdb. Not with SYSTEM_DISK. */
+  /** Device paths, such as /dev/sdb. Not valid with SYSTEM_DISK. */
   readonly userDisks?: readonly string[];
 }
 
 export interface UpgradeRequest {
-  /** The installer image, of the same schematic as what runs. */
+  /** The installer image, with the same schematic as the running version. */
   readonly image: string;
-  /** With the next boot, before services start. */
+  /** Stage the upgrade for the next boot, before services start. */
   readonly stage?: boolean;
-  /** Skips the machine's own checks of etcd. */
+  /** Skips the etcd health checks that Talos runs. */
   readonly force?: boolean;
   readonly reboot?: keyof typeof UpgradeRebootMode;
 }
 
 /**
- * What takes a machine down. Each call is answered when the machine has taken it on; that another action holds the
- * machine is told only by an event (`sequence`, LOCKED) with the actor id, which is what they resolve to.
+ * Calls that take a machine down. Each resolves, with an actor ID, once the machine has accepted the request. If
+ * another action holds the machine's lock, only a `sequence` event with that actor ID and code LOCKED reports it.
  */
 export interface PowerCalls {
-  /** FORCE, from 1.12 on, cleans up nothing. */
+  /** FORCE (Talos 1.12 and later) skips all cleanup. */
   reboot(mode?: keyof typeof RebootMode, options?: CallOptions): Promise<string>;
   shutdown(request?: { withoutDrain?: boolean }, options?: CallOptions): Promise<string>;
   reset(request: ResetRequest, options?: CallOptions): Promise<string>;
-  /** Back to the boot entry before the last upgrade, with a reboot. A second one goes forth again. */
+  /** Reboots into the boot entry from before the last upgrade. A second rollback switches back again. */
   rollback(options?: CallOptions): Promise<void>;
-  /** The upgrade of Talos before 1.13: pulls, checks etcd, drains, installs, reboots. Answered after minutes, for which it waits 15. */
+  /**
+   * The legacy upgrade API, for Talos before 1.13: pulls, checks etcd, drains, installs and reboots. The response takes
+   * minutes; times out after 15.
+   */
   upgrade(request: UpgradeRequest, options?: CallOptions): Promise<string>;
 }
 

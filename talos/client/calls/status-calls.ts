@@ -13,11 +13,11 @@ export interface TalosService {
   readonly id: string;
   /** Starting, Waiting, Preparing, Running, Stopping, Finished, Failed, Skipped … */
   readonly state: string;
-  /** `undefined` when the service has no health check or none has run. */
+  /** `undefined` if the service has no health check, or it has not run yet. */
   readonly isHealthy?: boolean;
-  /** What its health check or its last event said. */
+  /** Message of the last health check or, failing that, the last event. */
   readonly lastMessage: string;
-  /** What its events said since the boot, the last 64 of them. */
+  /** Messages of the last 64 events since boot. */
   readonly messages: readonly string[];
 }
 
@@ -29,20 +29,20 @@ export interface TalosVersion {
 }
 
 export interface TalosTime {
-  /** The NTP server that the machine asked. */
+  /** The NTP server that the machine queried. */
   readonly server: string;
-  /** How far the machine's clock is ahead of that server's. */
+  /** How far the machine's clock is ahead of the server's. */
   readonly ahead: Millis;
-  /** What the machine's clock shows, in milliseconds since 1970. */
+  /** The machine's clock, in milliseconds since the Unix epoch. */
   readonly local: number;
 }
 
 export interface StatusCalls {
   services(options?: CallOptions): Promise<readonly TalosService[]>;
   version(options?: CallOptions): Promise<TalosVersion>;
-  /** A new admin kubeconfig, made on the machine. */
+  /** Issues a new admin kubeconfig on the machine. */
   kubeconfig(options?: CallOptions): Promise<string>;
-  /** Compares the machine's clock with its own time server, or with a given one. */
+  /** Compares the machine's clock with its configured NTP server, or with the given one. */
   time(server?: string, options?: CallOptions): Promise<TalosTime>;
 }
 
@@ -65,7 +65,8 @@ export function statusCalls(channel: GrpcChannel): StatusCalls {
     async version(options) {
       const { messages } = await callUnary(channel, machine.version, {}, options);
       const [message] = messages;
-      if (message?.version === undefined) throw talosGarbled({ at, call: 'Version', reason: 'it names no version' });
+      if (message?.version === undefined)
+        throw talosGarbled({ at, call: 'Version', reason: 'the response has no version' });
       const { version, platform } = message;
       return { tag: version.tag, arch: version.arch, platform: platform?.name ?? '' };
     },
@@ -73,7 +74,7 @@ export function statusCalls(channel: GrpcChannel): StatusCalls {
       const pieces = await callServerStream(channel, machine.kubeconfig, {}, options);
       const kubeconfig = extractKubeconfig(Buffer.concat(pieces.map(({ bytes }) => bytes)));
       if (kubeconfig !== undefined) return kubeconfig;
-      throw talosGarbled({ at, call: 'Kubeconfig', reason: 'no file is in its archive' });
+      throw talosGarbled({ at, call: 'Kubeconfig', reason: 'the archive contains no file' });
     },
     async time(server, options) {
       const { messages } = await (server === undefined
@@ -81,7 +82,7 @@ export function statusCalls(channel: GrpcChannel): StatusCalls {
         : callUnary(channel, TimeService.method.timeCheck, { server }, options));
       const [told] = messages;
       if (told?.localtime === undefined || told.remotetime === undefined) {
-        throw talosGarbled({ at, call: 'Time', reason: 'it names no time' });
+        throw talosGarbled({ at, call: 'Time', reason: 'the response has no time' });
       }
       const ahead = nanoseconds(told.localtime) - nanoseconds(told.remotetime);
       return {

@@ -8,25 +8,29 @@ import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 export interface WipeDevice {
   /** The kernel name without /dev/: `sdb`, `nvme0n1p2`. */
   readonly name: string;
-  /** FAST: signatures, beginning and end. ZEROES: everything, for hours; give a deadline. */
+  /**
+   * FAST wipes signatures and both ends of the device. ZEROES overwrites everything and takes hours, so set a deadline.
+   */
   readonly method?: keyof typeof WipeMethod;
-  /** Of a partition: also takes it out of its table. */
+  /** For a partition: also removes it from the partition table. */
   readonly dropPartition?: boolean;
-  /** Also when Talos itself holds it, as it does with META in maintenance mode. It goes on holding it until it reboots. */
+  /**
+   * Wipes even if Talos has the volume open, as with META in maintenance mode. Talos keeps it open until it reboots.
+   */
   readonly skipVolumeCheck?: boolean;
 }
 
-/** Destroys data without asking. What is in use is refused with `talos/not-ready`. */
+/** Destroys data without confirmation. Devices in use are refused with `talos/not-ready`. */
 export interface StorageCalls {
-  /** All are checked before the first is wiped; then one after the other. Waits 2 minutes. */
+  /** Talos validates all devices first, then wipes them in turn. Times out after 2 minutes. */
   wipeDevices(devices: readonly WipeDevice[], options?: CallOptions): Promise<void>;
-  /** Talos 1.14 and later, as the next three; each also resolves when there is no such thing. */
+  /** This and the next three calls need Talos 1.14 or later. Each also succeeds if the target does not exist. */
   removeLogicalVolume(volume: { group: string; name: string }, options?: CallOptions): Promise<void>;
-  /** With its logical volumes. */
+  /** Also removes its logical volumes. */
   removeVolumeGroup(name: string, options?: CallOptions): Promise<void>;
-  /** By its device path. */
+  /** `device` is a device path. */
   removePhysicalVolume(device: string, options?: CallOptions): Promise<void>;
-  /** An MD array, by its device path. */
+  /** Destroys the MD array at this device path. */
   destroyArray(device: string, options?: CallOptions): Promise<void>;
 }
 

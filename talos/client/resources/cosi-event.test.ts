@@ -9,11 +9,11 @@ import { SpecCache } from './spec-cache.ts';
 const about = { at: '10.0.0.11:50000', call: 'Watch', specs: new SpecCache() };
 
 describe('decodeWatch', () => {
-  it('has nothing to say of the first message, which only says that the watch is on', () => {
+  it('yields nothing for the first message, which only acknowledges the watch', () => {
     expect(decodeWatch(create(WatchResponseSchema, {}), about)).toEqual([]);
   });
 
-  it('tells several changes of one message in their order, a tombstone by its id', () => {
+  it('yields the changes of one message in order, and a tombstone by its ID', () => {
     const message = create(WatchResponseSchema, {
       event: [
         { eventType: EventType.CREATED, resource: { metadata: { id: 'sda' }, spec: { yamlSpec: 'size: 1' } } },
@@ -29,12 +29,12 @@ describe('decodeWatch', () => {
     ]);
   });
 
-  it('takes an overrun for a reason to begin anew', () => {
+  it('throws a retryable fault on a buffer overrun', () => {
     const message = create(WatchResponseSchema, { event: [{ eventType: EventType.ERRORED, error: 'buffer overrun' }] });
     expect(() => decodeWatch(message, about)).toThrow('buffer overrun');
   });
 
-  it('gives events or a fault of the environment for arbitrary bytes that are a message', () => {
+  it('returns events or throws an environment fault for any decodable message', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         let message: WatchResponse;

@@ -4,17 +4,17 @@ import { talosFailed, talosGarbled } from '../../wire/talos-faults.ts';
 import { type CosiContext, type CosiResource, decodeResource } from './cosi-resource.ts';
 import { enumName } from './enum-name.ts';
 
-/** A change of the machine's state, as a watch tells it. */
+/** An event from a resource watch. */
 export type CosiEvent =
   | { readonly type: 'created' | 'updated'; readonly resource: CosiResource }
-  /** Its spec is often gone already. */
+  /** Carries only the ID, because the spec is often gone already. */
   | { readonly type: 'destroyed'; readonly id: string }
-  /** Everything that existed when the watch began has been told. */
+  /** All resources that existed when the watch started have been sent. */
   | { readonly type: 'bootstrapped' };
 
 /**
- * The events of one message; the first message of a watch has none. Fault `talos/failed` when the machine could not keep
- * up and begins to leave events out: the watch has to be begun anew. `talos/garbled` for what this COSI does not have.
+ * Decodes the events of one watch message; the first message has none. Throws `talos/failed` if the machine dropped
+ * events, in which case the watch must be restarted, and `talos/garbled` for an unknown event type.
  */
 export function decodeWatch({ event }: WatchResponse, context: CosiContext): CosiEvent[] {
   const { at, call } = context;
@@ -38,6 +38,7 @@ export function decodeWatch({ event }: WatchResponse, context: CosiContext): Cos
 }
 
 function decode(resource: Resource | undefined, context: CosiContext): CosiResource {
-  if (resource === undefined) throw talosGarbled({ at: context.at, call: context.call, reason: 'a change of nothing' });
+  if (resource === undefined)
+    throw talosGarbled({ at: context.at, call: context.call, reason: 'a watch event has no resource' });
   return decodeResource(resource, context);
 }

@@ -9,7 +9,7 @@ import { SpecCache } from './spec-cache.ts';
 const about = { at: '10.0.0.11:50000', call: 'Get', specs: new SpecCache() };
 
 describe('decodeResource', () => {
-  it('keeps the nanoseconds of the time at which the resource was made', () => {
+  it('preserves the nanoseconds of the creation time', () => {
     const resource = create(ResourceSchema, {
       metadata: { id: 'machine', version: '7', phase: 'running', created: { seconds: 1_767_225_600n, nanos: 5 } },
       spec: { yamlSpec: 'stage: running\nstatus:\n    ready: true\n' },
@@ -23,7 +23,7 @@ describe('decodeResource', () => {
     });
   });
 
-  it('gives a resource or the fault talos/garbled for whatever a machine sends', () => {
+  it('returns a resource or throws talos/garbled for any input', () => {
     const arbitrary = fc.record({
       yamlSpec: fc.string(),
       seconds: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),

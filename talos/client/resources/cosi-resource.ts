@@ -3,33 +3,33 @@ import type { Resource } from '../../gen/cosi/resource/resource_pb.ts';
 import { talosGarbled } from '../../wire/talos-faults.ts';
 import type { SpecCache } from './spec-cache.ts';
 
-/** Names all resources of one type, with Talos' own words: `Disks.block.talos.dev` in `runtime`. */
+/** Identifies a resource type by its Talos names, such as `Disks.block.talos.dev` in namespace `runtime`. */
 export interface ResourceKind {
   readonly namespace: string;
   readonly type: string;
 }
 
-/** A resource of the machine's state as it was read. */
+/** A COSI resource read from a machine. */
 export interface CosiResource {
   readonly id: string;
-  /** Grows with each change; a decimal number. */
+  /** A decimal number that increases with each change. */
   readonly version: string;
-  /** `running`, or `tearingDown` while it is about to go. */
+  /** `running`, or `tearingDown` while it is being deleted. */
   readonly phase: string;
-  /** RFC 3339 with nanoseconds. The state is in memory only, so nothing in it is older than the boot. */
+  /** RFC 3339 with nanoseconds. Resources live only in memory, so none is older than the current boot. */
   readonly created: string;
-  /** The spec's YAML, parsed; names and units are those of Talos' resource definitions. */
+  /** The parsed YAML spec, with the names and units of the Talos resource definitions. */
   readonly spec: unknown;
 }
 
-/** What a machine's answers are read with: its name and the call, for faults, and what its connection has read before. */
+/** Context for decoding responses: the machine and call to name in faults, and the connection's spec cache. */
 export interface CosiContext {
   readonly at: string;
   readonly call: string;
   readonly specs: SpecCache;
 }
 
-/** Fault `talos/garbled` when the spec is no YAML or the time is none. */
+/** Throws `talos/garbled` if the spec is not valid YAML or the timestamp is invalid. */
 export function decodeResource({ metadata, spec }: Resource, { at, call, specs }: CosiContext): CosiResource {
   try {
     return {
@@ -40,7 +40,7 @@ export function decodeResource({ metadata, spec }: Resource, { at, call, specs }
       spec: specs.parse(spec?.yamlSpec ?? ''),
     };
   } catch {
-    throw talosGarbled({ at, call, reason: `${metadata?.type ?? 'a resource'} is not well-formed` });
+    throw talosGarbled({ at, call, reason: `${metadata?.type ?? 'a resource'} is malformed` });
   }
 }
 

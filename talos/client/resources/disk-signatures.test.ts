@@ -14,17 +14,17 @@ describe('contentsOf', () => {
     { id: 'sdaa', name: 'luks' },
   ];
 
-  it('names what is on the disk itself and on its partitions, in their order', () => {
+  it('lists the contents of the disk and its partitions in order', () => {
     expect(signaturesOn('sda', volumes, [])).toEqual(['gpt', 'xfs on sda4 (EPHEMERAL)', 'unknown on sda10']);
     expect(signaturesOn('sdc', volumes, [])).toEqual(['lvm2-pv']);
   });
 
-  it('is empty for a blank disk, and unknown for one that was not probed', () => {
+  it('is empty for a blank disk and undefined for an unprobed one', () => {
     expect(signaturesOn('sdb', volumes, [{ id: 'sdb', secondaries: [] }])).toEqual([]);
     expect(signaturesOn('sdd', volumes, [{ id: 'sdd', secondaries: [] }])).toBeUndefined();
   });
 
-  it('does not take a disk for blank that only the kernel knows to be in use', () => {
+  it('does not report a disk as blank if only the kernel knows that it is in use', () => {
     const devices = [
       { id: 'sdb', secondaries: ['md0'] },
       { id: 'sdb1', parent: 'sdb', secondaries: [] },
@@ -35,7 +35,7 @@ describe('contentsOf', () => {
   });
 });
 
-describe('the kinds of what is on a disk', () => {
+describe('disk content kinds', () => {
   it.each([
     ['gpt', 'partition-table'],
     ['extfs', 'filesystem'],
@@ -47,7 +47,7 @@ describe('the kinds of what is on a disk', () => {
     ['luks', 'luks'],
     ['swap', 'swap'],
     ['talosmeta', 'talos'],
-    ['a format of a later Talos', 'other'],
+    ['a format from a later Talos version', 'other'],
   ])('%s is %s', (name, kind) => {
     expect(contentsOf('sda', [{ id: 'sda', name }], [])).toEqual([{ kind, on: 'sda', format: name }]);
   });
@@ -57,7 +57,7 @@ describe('the kinds of what is on a disk', () => {
     ['drbd1000', 'drbd'],
     ['dm-0', 'device-mapper'],
     ['bcache0', 'other'],
-  ])('a device that %s is made of is %s, also when Talos recognises nothing', (user, kind) => {
+  ])('a member of %s is %s, even if Talos detects no format', (user, kind) => {
     const devices = [
       { id: 'sda', secondaries: [] },
       { id: 'sda1', parent: 'sda', secondaries: [user] },
@@ -78,7 +78,7 @@ describe('leftoversOn', () => {
   const on = (...labels: string[]) =>
     labels.map((label, index) => ({ kind: 'filesystem' as const, on: `sda${index + 1}`, format: 'xfs', label }));
 
-  it("tells the partitions of an old Talos, and which may hold an old cluster's etcd", () => {
+  it('lists the partitions of a previous Talos install and which may hold etcd data', () => {
     expect(leftoversOn('sda', on('EFI', 'META', 'STATE', 'EPHEMERAL', 'u-data'))).toEqual([
       { disk: 'sda', partition: 'sda1', label: 'EFI', mayHold: 'boot files' },
       { disk: 'sda', partition: 'sda2', label: 'META', mayHold: 'metadata' },
@@ -88,7 +88,7 @@ describe('leftoversOn', () => {
     ]);
   });
 
-  it('knows the volumes that Talos 1.14 can give partitions of their own, and no LOG of anybody else', () => {
+  it("recognizes the separate volumes of Talos 1.14, but not another system's LOG partition", () => {
     const held = (labels: string[]) => leftoversOn('sda', on(...labels)).map(({ label, mayHold }) => [label, mayHold]);
     expect(held(['META', 'CRI', 'KUBELET', 'LOG'])).toEqual([
       ['META', 'metadata'],
@@ -99,7 +99,7 @@ describe('leftoversOn', () => {
     expect(held(['CRI', 'KUBELET', 'LOG'])).toEqual([]);
   });
 
-  it("does not take another system's boot partition for one of Talos", () => {
+  it("does not attribute another system's boot partition to Talos", () => {
     expect(leftoversOn('sda', on('EFI', 'rootfs'))).toEqual([]);
   });
 });

@@ -1,31 +1,31 @@
 import type { DiskContent, Leftover } from '../../../core/machines/machine.ts';
 
-/** A volume that Talos discovered: a whole disk, or a partition of one. */
+/** A volume that Talos discovered: a disk or a partition. */
 export interface DiscoveredVolume {
   /** Kernel name. */
   readonly id: string;
-  /** What is on it: `gpt`, `xfs`, `lvm2-pv` …; empty when Talos recognised nothing. */
+  /** Detected format, such as `gpt`, `xfs` or `lvm2-pv`. Empty if Talos detected none. */
   readonly name: string;
   /** Kernel name of the disk that a partition is on. */
   readonly parent?: string;
   readonly partitionLabel?: string;
 }
 
-/** A block device as the kernel has it, whether or not anybody recognised what is on it. */
+/** A block device as the kernel reports it, whether or not its contents were recognized. */
 export interface BlockDevice {
   /** Kernel name. */
   readonly id: string;
   readonly parent?: string;
-  /** Devices that are made of this one: device mapper, RAID. */
+  /** Devices built on this one, such as device mapper and RAID devices. */
   readonly secondaries: readonly string[];
 }
 
 const byName = new Intl.Collator('en', { numeric: true });
 
 /**
- * What is on the disk, for the eyes of the operator who is about to lose it; empty when it is blank, `undefined` when it
- * was not probed (yet). Talos knows the partitions of a GPT and a dozen formats only, so a partition or a user of the disk
- * that the kernel alone knows counts too: a disk with an old MBR is not blank.
+ * Lists the contents of a disk, to show the operator before it is wiped. Empty if the disk is blank, `undefined` if it
+ * has not been probed. Talos detects only GPT partitions and about a dozen formats, so partitions and holders that only
+ * the kernel knows count too: a disk with an old MBR is not blank.
  */
 export function contentsOf(
   disk: string,
@@ -59,14 +59,14 @@ export function contentsOf(
   ];
 }
 
-/** One content in words: `gpt`, `xfs on sda4 (EPHEMERAL)`, `used by md0`. */
+/** Describes one content item: `gpt`, `xfs on sda4 (EPHEMERAL)`, `used by md0`. */
 export function renderContent(disk: string, { on, format, label, user }: DiskContent): string {
   if (user !== undefined) return on === disk ? `used by ${user}` : `${on} used by ${user}`;
   const words = format ?? 'unknown';
   return on === disk ? words : `${words} on ${on}${label === undefined ? '' : ` (${label})`}`;
 }
 
-/** Names of go-blockdevice, which Talos probes with; 1.14 also knows btrfs, members of md arrays, and VMFS. */
+/** Classifies a format name from go-blockdevice, the Talos prober. Talos 1.14 adds btrfs, MD members and VMFS. */
 function kindOfFormat(format: string): DiskContent['kind'] {
   switch (format) {
     case '':
@@ -104,7 +104,7 @@ function kindOfFormat(format: string): DiskContent['kind'] {
   }
 }
 
-/** The kernel's names for devices that are made of others. */
+/** Classifies a holder device by its kernel name. */
 function kindOfUser(user: string): DiskContent['kind'] {
   if (/^md(\d|_)/.test(user)) return 'md';
   if (/^drbd\d/.test(user)) return 'drbd';
@@ -119,7 +119,7 @@ const purposes: Readonly<Record<string, Leftover['mayHold']>> = {
   ETCD: 'etcd and containers',
   IMAGECACHE: 'images',
 };
-/** Names that other systems give their partitions, too; CRI, KUBELET and LOG are volumes that Talos 1.14 can keep apart. */
+/** Labels that other systems use too. CRI, KUBELET and LOG can be separate partitions since Talos 1.14. */
 const sharedNames: Readonly<Record<string, Leftover['mayHold']>> = {
   EFI: 'boot files',
   BIOS: 'boot files',
@@ -130,9 +130,9 @@ const sharedNames: Readonly<Record<string, Leftover['mayHold']>> = {
 };
 
 /**
- * What an install of Talos left on a disk, told by the labels that Talos gives its partitions. Labels that
- * are in use elsewhere too count only beside one of its own. What is inside cannot be read in
- * maintenance mode: a partition that holds etcd when it is one of a control plane may hold an old etcd.
+ * Finds partitions left by a previous Talos install, by their labels. A label that other systems also use counts only
+ * if the disk has a Talos-specific one. Contents cannot be read in maintenance mode, so any partition where a control
+ * plane stores etcd is assumed to possibly hold etcd data.
  */
 export function leftoversOn(disk: string, contents: readonly DiskContent[]): readonly Leftover[] {
   const labelled = contents.flatMap(({ on, label }) => (label === undefined ? [] : [{ on, label }]));

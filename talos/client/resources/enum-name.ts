@@ -1,6 +1,6 @@
 import { talosGarbled } from '../../wire/talos-faults.ts';
 
-/** The name of a value on the wire. Fault `talos/garbled` for a number that our Talos versions do not have. */
+/** Returns the name of a protobuf enum value. Throws `talos/garbled` if no supported Talos version defines it. */
 export function enumName<Names extends Readonly<Record<string, number>>>(
   names: Names,
   value: number,
@@ -9,5 +9,5 @@ export function enumName<Names extends Readonly<Record<string, number>>>(
   const found = Object.entries(names).find(([, number]) => number === value);
   if (found !== undefined) return found[0];
   const known = Object.keys(names).join(', ');
-  throw talosGarbled({ ...about, reason: `it says ${value} where we know ${known}` });
+  throw talosGarbled({ ...about, reason: `unknown enum value ${value} (expected one of ${known})` });
 }

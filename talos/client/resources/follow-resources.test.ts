@@ -18,7 +18,7 @@ const shown = (id: string, version: string, created?: string): CosiEvent => ({
 });
 const end: CosiEvent = { type: 'bootstrapped' };
 
-/** Follows watches of these contents; a fault at the end breaks the watch off. */
+/** Follows a series of scripted watches. A trailing fault interrupts its watch. */
 async function follow(watches: readonly (readonly (CosiEvent | Error)[])[]): Promise<string[]> {
   const leave = new AbortController();
   const left = [...watches];
@@ -40,7 +40,7 @@ async function follow(watches: readonly (readonly (CosiEvent | Error)[])[]): Pro
 }
 
 describe('followResources', () => {
-  it('tells after a break only what is not as it was', async () => {
+  it('reports only what changed after a reconnect', async () => {
     expect(
       await follow([
         [shown('same', '1'), shown('changed', '1'), shown('gone', '1'), end],
@@ -60,7 +60,7 @@ describe('followResources', () => {
     ]);
   });
 
-  it('takes the same version of another boot for a change', async () => {
+  it('treats the same version from a different boot as a change', async () => {
     const told = await follow([
       [shown('sda', '1'), end],
       [shown('sda', '1', 'boot 2'), end],
@@ -68,7 +68,7 @@ describe('followResources', () => {
     expect(told).toContain('updated sda');
   });
 
-  it('takes nothing for gone that a watch which broke off early did not come to', async () => {
+  it('does not report resources as destroyed if the watch ended before listing them', async () => {
     const told = await follow([
       [shown('a', '1'), shown('b', '1'), end],
       [shown('a', '1'), talosFailed(about)],
@@ -77,11 +77,11 @@ describe('followResources', () => {
     expect(told.filter((event) => event.startsWith('destroyed'))).toEqual([]);
   });
 
-  it('says that this Talos has no such type, and ends', async () => {
+  it('yields not-supported and ends if Talos lacks the type', async () => {
     expect(await follow([[talosNotSupported(about)]])).toEqual(['not-supported']);
   });
 
-  it('ends with a fault that waiting does not mend', async () => {
+  it('throws a fault that is not retryable', async () => {
     await expect(follow([[talosForbidden(about)]])).rejects.toMatchObject({ code: 'talos/forbidden' });
   });
 });

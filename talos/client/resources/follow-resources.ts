@@ -6,18 +6,17 @@ import type { CosiResource } from './cosi-resource.ts';
 
 export type FollowEvent =
   | CosiEvent
-  /** The watch broke off, as at a reboot, and is begun anew; what is told next is told as a change of what was known. */
+  /**
+   * The watch was interrupted, for example by a reboot, and will restart. Later events are relative to the known state.
+   */
   | { readonly type: 'interrupted'; readonly reason: string }
-  /** This Talos has no such type. The last event. */
+  /** This Talos version does not have the type. Always the last event. */
   | { readonly type: 'not-supported' };
 
-/** Between the end of a watch and the next try. */
+/** Delay before reconnecting. */
 const pause = seconds(2);
 
-/**
- * One watch after the other as a single one, which is what `cosiFollow` promises: begun anew after each break, compared
- * with what was known before it.
- */
+/** Implements `cosiFollow`: restarts the watch after each interruption and diffs it against the known state. */
 export async function* followResources(
   watch: (options: { signal: AbortSignal }) => AsyncIterable<CosiEvent>,
   { clock, signal }: { clock: Pick<Clock, 'sleep'>; signal: AbortSignal },
@@ -56,7 +55,12 @@ export async function* followResources(
         }
       }
       if (isOver()) return;
-      yield { type: 'interrupted', reason: isBootstrapped ? 'the machine ended the watch' : 'it ended early' };
+      yield {
+        type: 'interrupted',
+        reason: isBootstrapped
+          ? 'the machine closed the watch'
+          : 'the watch closed before the initial list was complete',
+      };
     } catch (thrown) {
       if (isOver()) return;
       const fault = faultFrom(thrown);
@@ -71,5 +75,5 @@ export async function* followResources(
   }
 }
 
-/** Versions begin at 1 again with each boot; the time of creation tells the boots apart. */
+/** Identifies a resource revision. Versions restart at 1 on each boot, so the creation time is included. */
 const markOf = ({ version, created, phase }: CosiResource): string => `${created} ${version} ${phase}`;

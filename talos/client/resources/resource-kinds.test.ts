@@ -7,7 +7,7 @@ import { resourceKinds, type TypedKind } from './resource-kinds.ts';
 
 const here = dirname(fileURLToPath(import.meta.url));
 
-/** One line a type: name, namespace, whether sensitive, the fields of its spec. */
+/** Reads a table with one line per type: name, namespace, sensitivity and spec fields. */
 function readTable(version: string) {
   const lines = readFileSync(join(here, '../../testdata', `resources-v${version}.txt`), 'utf8')
     .trimEnd()
@@ -20,20 +20,20 @@ function readTable(version: string) {
   );
 }
 
-/** Fields that came later than their type. */
+/** Fields that were added after their type. */
 const later: Readonly<Record<string, string>> = { 'DiscoveredVolumes.block.talos.dev offset': '1.12' };
 const isLater = (field: string, version: string) => version < (later[field] ?? version);
 
-describe.each(['1.11', '1.12', '1.13', '1.14', '1.15'])('the kinds of resources, in Talos %s', (version) => {
+describe.each(['1.11', '1.12', '1.13', '1.14', '1.15'])('resource kinds in Talos %s', (version) => {
   const table = readTable(version);
   const kinds: readonly TypedKind[] = Object.values(resourceKinds);
 
-  it('are there, unless they came with a later version', () => {
+  it('exist, unless they were added in a later version', () => {
     const expected = kinds.filter(({ since = '1.11' }) => since <= version).map(({ type }) => type);
     expect([...table.keys()].sort()).toEqual(expected.sort());
   });
 
-  it('have the namespace, the sensitivity and the fields that we say', () => {
+  it('have the declared namespace, sensitivity and fields', () => {
     const differences = kinds.flatMap(({ type, namespace, spec, sensitive }) => {
       const theirs = table.get(type);
       if (theirs === undefined) return [];
@@ -41,7 +41,7 @@ describe.each(['1.11', '1.12', '1.13', '1.14', '1.15'])('the kinds of resources,
       if (theirs.namespace !== namespace) wrong.push(`${type} is in ${theirs.namespace ?? ''}`);
       const isSensitive = sensitive === true || (sensitive !== undefined && sensitive <= version);
       if ((theirs.sensitivity === 'sensitive') !== isSensitive) wrong.push(`${type} is ${theirs.sensitivity ?? ''}`);
-      // Kinds whose spec is one text, or is embedded from elsewhere, have no fields in the tables.
+      // The tables list no fields for kinds whose spec is a string or an embedded type.
       const fields = spec instanceof z.ZodObject && theirs.fields.length > 0 ? Object.keys(spec.shape) : [];
       const missing = fields.filter((field) => !theirs.fields.includes(field) && !isLater(`${type} ${field}`, version));
       return [...wrong, ...missing.map((field) => `${type} ${field}`)];

@@ -2,15 +2,14 @@ import { z } from 'zod';
 import type { ResourceKind } from './cosi-resource.ts';
 
 /**
- * The resources that Rackwright may read, with the fields that it may use: names as in the resource definitions of
- * Talos 1.11 to 1.15. A field that is missing or of another type is taken for absent, so that an odd machine is shown
- * and not hidden. `since` when older versions do not have the type. In maintenance mode everybody may read what is not
- * `sensitive`; the rest is for os:admin.
+ * A resource type that Rackwright reads, with the fields that it uses, named as in Talos 1.11 to 1.15. A missing or
+ * mistyped field is treated as absent, so that an unusual machine is still shown. `since` is set if older versions lack
+ * the type. `sensitive` resources need os:admin; the others can be read by any client in maintenance mode.
  */
 export interface TypedKind<Spec extends z.ZodType = z.ZodType> extends ResourceKind {
   readonly spec: Spec;
   readonly since?: '1.14' | '1.15';
-  /** Since which version; true: since the first that we know. */
+  /** The version since which it is sensitive, or `true` for all supported versions. */
   readonly sensitive?: true | '1.12' | '1.15';
 }
 
@@ -36,13 +35,13 @@ const kind = <Spec extends z.ZodType>(
 const late = { since: '1.14' } as const;
 const secret = { sensitive: true } as const;
 
-/** Its nodes' machine type and the port of its API server. */
+/** The API server port of a control plane member. */
 const controlPlane = z
   .object({ port: z.int().optional().catch(undefined) })
   .optional()
   .catch(undefined);
 
-/** Of a container of a pod: why it does not run yet. */
+/** The state of a pod's container, for the reason why it is waiting. */
 const containerState = z
   .looseObject({ waiting: z.looseObject({ reason: text, message: text }).optional().catch(undefined) })
   .optional()
@@ -67,7 +66,7 @@ export const resourceKinds = {
       maxSpeedMhz: count,
     }),
   ),
-  /** A slot without a module has `sizeMiB` 0. */
+  /** An empty slot has `sizeMiB` 0. */
   memoryModules: kind(
     'hardware',
     'MemoryModules.hardware',
@@ -94,7 +93,10 @@ export const resourceKinds = {
       driver: text,
     }),
   ),
-  /** Strict, unlike the others: a disk whose serial cannot be read would make the selector of another one look unique. */
+  /**
+   * Parsed strictly, unlike the others: dropping an unreadable serial could make an ambiguous disk selector look
+   * unique.
+   */
   disks: kind(
     'runtime',
     'Disks.block',
@@ -116,7 +118,7 @@ export const resourceKinds = {
     'BlockDevices.block',
     z.object({ type: text, major: count, minor: count, partitionNumber: count, parent: text, secondaries: texts }),
   ),
-  /** A name that is no text must not look like a disk on which nothing was found. */
+  /** `name` is parsed strictly, so that a malformed value does not look like a blank disk. */
   discoveredVolumes: kind(
     'runtime',
     'DiscoveredVolumes.block',
@@ -135,7 +137,7 @@ export const resourceKinds = {
       offset: z.int().nonnegative().optional().catch(undefined),
     }),
   ),
-  /** None: Talos is not installed. Strict, because one that cannot be read would look like none. */
+  /** Absent if Talos is not installed. Parsed strictly, so that an unreadable resource does not look absent. */
   systemDisks: kind('runtime', 'SystemDisks.block', z.object({ diskID: z.string().min(1), devPath: text })),
   volumeStatuses: kind(
     'runtime',
@@ -219,7 +221,7 @@ export const resourceKinds = {
     'SecurityStates',
     z.object({ secureBoot: maybe, bootedWithUKI: maybe, selinuxState: text }),
   ),
-  /** The extension named `schematic` is none: its version is the id of the schematic that the machine was booted with. */
+  /** The entry named `schematic` is not an extension: its version is the ID of the booted schematic. */
   extensionStatuses: kind(
     'runtime',
     'ExtensionStatuses.runtime',
@@ -236,7 +238,7 @@ export const resourceKinds = {
     z.object({ listenAddress: text, reachableAddresses: texts }),
   ),
   platformMetadatas: kind('runtime', 'PlatformMetadatas', z.object({ platform: text, hostname: text })),
-  /** The id is the key, such as `0x06`. */
+  /** The resource ID is the META key, such as `0x06`. */
   metaKeys: kind('runtime', 'MetaKeys.runtime', z.object({ value: text }), { sensitive: '1.15' }),
   kernelParamStatuses: kind(
     'runtime',
@@ -271,7 +273,7 @@ export const resourceKinds = {
   ),
   diagnostics: kind('runtime', 'Diagnostics.runtime', z.object({ message: text, details: texts })),
   bootedEntries: kind('runtime', 'BootedEntries', z.object({ bootedEntry: text })),
-  /** Only services that run have one. */
+  /** Exists only for running services. */
   services: kind('runtime', 'Services.v1alpha1', z.object({ running: flag, healthy: flag, unknown: flag })),
   timeStatuses: kind('runtime', 'TimeStatuses.v1alpha1', z.object({ synced: flag, epoch: count, syncDisabled: flag })),
   members: kind(
@@ -301,7 +303,7 @@ export const resourceKinds = {
   ),
   clusterInfos: kind('cluster', 'Infos.cluster', z.object({ clusterId: text, clusterName: text })),
   identities: kind('cluster', 'Identities.cluster', z.object({ nodeId: text })),
-  /** 16 hexadecimal digits. */
+  /** `memberID` has 16 hexadecimal digits. */
   etcdMembers: kind('etcd', 'EtcdMembers.etcd', z.object({ memberID: text })),
   etcdSpecs: kind('etcd', 'EtcdSpecs.etcd', z.object({ name: text, advertisedAddresses: texts, image: text })),
   nodenames: kind('k8s', 'Nodenames.kubernetes', z.object({ nodename: text })),
@@ -310,7 +312,7 @@ export const resourceKinds = {
     'NodeStatuses.kubernetes',
     z.object({ nodename: text, nodeReady: flag, unschedulable: flag, labels: labels, annotations: labels }),
   ),
-  /** What Talos makes in a new cluster, and never changes there: the spec is a list of objects. */
+  /** Bootstrap manifests, which Talos creates once and never updates. The spec is a list of objects. */
   manifests: kind(
     'controlplane',
     'Manifests.kubernetes',
@@ -325,11 +327,11 @@ export const resourceKinds = {
   ),
   manifestStatuses: kind('controlplane', 'ManifestStatuses.kubernetes', z.object({ manifestsApplied: texts })),
   secretStatuses: kind('controlplane', 'SecretStatuses.kubernetes', z.object({ ready: flag, version: text })),
-  /** What the kubelet was started with. */
+  /** The image and arguments that the kubelet was started with. */
   kubeletSpecs: kind('k8s', 'KubeletSpecs.kubernetes', z.object({ image: text, args: texts, expectedNodename: text }), {
     sensitive: '1.12',
   }),
-  /** What the kubelet is to run; the spec is the Pod itself. */
+  /** The static pods that the kubelet should run. The spec is the Pod. */
   staticPods: kind(
     'k8s',
     'StaticPods.kubernetes',
@@ -338,7 +340,7 @@ export const resourceKinds = {
     }),
     { sensitive: '1.15' },
   ),
-  /** Id `NAMESPACE/NAME-NODE`; the spec is the status of the Pod. */
+  /** The ID is `NAMESPACE/NAME-NODE`, and the spec is the Pod status. */
   staticPodStatuses: kind(
     'k8s',
     'StaticPodStatuses.kubernetes',
@@ -348,8 +350,8 @@ export const resourceKinds = {
       containerStatuses: z.array(z.looseObject({ state: containerState })).catch([]),
     }),
   ),
-  /** Id `v1alpha1`: the config in use, all its documents as one text. */
+  /** ID `v1alpha1` holds the live config, with all documents in one string. */
   machineConfigs: kind('config', 'MachineConfigs.config', z.string(), secret),
-  /** Id `machine-type`. */
+  /** The ID is `machine-type`. */
   machineTypes: kind('config', 'MachineTypes.config', z.string()),
 } as const satisfies Record<string, TypedKind>;

@@ -3,7 +3,7 @@ import { takeTurn } from './share-turns.ts';
 
 const kibibyte = 1024;
 
-it('lets everybody else have a turn after 16 KiB, or one message, however many machines are read at once', async () => {
+it('yields to the event loop after 16 KiB or one message, however many machines are read at once', async () => {
   let [turn, isOver] = [0, false];
   const parsedIn = new Map<number, number>();
   const others = () => {

@@ -1,12 +1,12 @@
-/** What is worked on in one turn of the event loop, by all readings together: some milliseconds, also of the worst text. */
+/** Bytes processed per event loop turn across all reads. Takes a few milliseconds even for worst-case input. */
 const enoughBytes = 16 * 1024;
 
 let taken = 0;
 let next: Promise<void> | undefined;
 
 /**
- * Resolves when work on so many bytes of what machines say may go on. Whatever they say, those who ask to boot are answered
- * in between.
+ * Resolves when this many bytes of response data may be processed. Yielding between batches keeps the boot server
+ * responsive, whatever machines send.
  */
 export async function takeTurn(bytes: number): Promise<void> {
   while (taken > 0 && taken + bytes > enoughBytes) await next;

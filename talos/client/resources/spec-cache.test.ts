@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SpecCache } from './spec-cache.ts';
 
 describe('SpecCache', () => {
-  it('parses a text once, and gives a value that nobody can change', () => {
+  it('parses a text once and returns a frozen value', () => {
     const specs = new SpecCache();
     const first = specs.parse('disks: [sda]') as { disks: string[] };
     expect(first).toEqual({ disks: ['sda'] });
@@ -10,7 +10,7 @@ describe('SpecCache', () => {
     expect(() => first.disks.push('sdb')).toThrow(TypeError);
   });
 
-  it('forgets what was not read for long, and what is long', () => {
+  it('evicts entries that were not read recently, and does not cache long texts', () => {
     const specs = new SpecCache();
     const read = (text: string) => specs.parse(text);
     const [early, used, long] = ['a: 1', 'b: 2', `c: ${'x'.repeat(5000)}`].map(read);
@@ -27,7 +27,7 @@ describe('SpecCache', () => {
     expect(new SpecCache().parse('a: 1')).not.toBe(new SpecCache().parse('a: 1'));
   });
 
-  it('reads no text that is short and means more than it says', () => {
+  it('rejects YAML aliases', () => {
     expect(() => new SpecCache().parse('one: &one [1]\nother: *one')).toThrow();
     const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
     expect(() => new SpecCache().parse(nested(60))).not.toThrow();

@@ -1,13 +1,13 @@
 import { CORE_SCHEMA, load } from 'js-yaml';
 
-/** What one machine shows at a time is far less. */
+/** Far more than the number of resources that one machine has at a time. */
 const generationSize = 500;
 const longestKept = 4096;
 
 /**
- * Specs of one connection's resources, parsed. A machine that is read again and again mostly says the same, and YAML is
- * what a reading costs most: each text is parsed once, and forgotten when two generations of others were read since. It
- * is gone with the connection, and so is what a sensitive resource told.
+ * Caches the parsed resource specs of one connection. Repeated reads mostly return the same text, and YAML parsing
+ * dominates their cost. An entry is evicted after two generations without use. The cache, including any sensitive
+ * specs, is dropped with the connection.
  */
 export class SpecCache {
   #young = new Map<string, unknown>();
@@ -17,7 +17,7 @@ export class SpecCache {
     return this.#young.has(text) || this.#old.has(text);
   }
 
-  /** The YAML as a value that nobody can change, since several resources share it. Throws when it is none. */
+  /** Parses YAML into a frozen value, since several resources share it. Throws on invalid YAML. */
   parse(text: string): unknown {
     if (this.#young.has(text)) return this.#young.get(text);
     const parsed = this.#old.has(text) ? this.#old.get(text) : freeze(parse(text));
@@ -29,8 +29,8 @@ export class SpecCache {
 }
 
 /**
- * By a parser whose time grows with the text alone, since it may come from anybody. Talos writes no aliases, and by them a
- * short text could be a value without end.
+ * Uses a linear-time parser, because the text is untrusted. Aliases are rejected: Talos never writes them, and they let
+ * a short text expand without bound.
  */
 const parse = (text: string): unknown =>
   text.trim() === '' ? null : load(text, { schema: CORE_SCHEMA, maxAliases: 0, maxDepth: 64 });

@@ -12,15 +12,15 @@ export type TypedList<Spec> =
   | {
       readonly kind: 'listed';
       readonly resources: readonly TypedResource<Spec>[];
-      /** Ids of what is not of the form that Talos defines, each with the place. */
+      /** Resources that do not match the schema, each as its ID and the location of the mismatch. */
       readonly unreadable: readonly string[];
     }
   | { readonly kind: 'not-supported' };
 
-/** To look at the fields of one resource takes as long as to parse so much text. */
+/** Validating one resource costs about as much as parsing this many bytes. */
 const bytesOfCheck = 512;
 
-/** All resources of a type with their fields; those that are about to go are there too, with their `phase`. */
+/** Lists and validates all resources of a type, including those that are tearing down (see `phase`). */
 export async function listTyped<Spec extends z.ZodType>(
   client: Pick<CosiCalls, 'cosiList'>,
   kind: TypedKind<Spec>,
@@ -38,14 +38,14 @@ export async function listTyped<Spec extends z.ZodType>(
       continue;
     }
     const [issue] = parsed.error.issues;
-    unreadable.push(`${resource.id} at ${issue?.path.join('.') || 'its top'}: ${issue?.message ?? ''}`);
+    unreadable.push(`${resource.id} at ${issue?.path.join('.') || 'the top level'}: ${issue?.message ?? ''}`);
   }
   return { kind: 'listed', resources, unreadable };
 }
 
 /**
- * The resources of a type that stay and can be read: what is about to go counts as gone. `undefined` when this Talos has no
- * such type.
+ * Lists the valid resources of a type, excluding those that are tearing down. Returns `undefined` if this Talos version
+ * lacks the type.
  */
 export async function listPresent<Spec extends z.ZodType>(
   client: Pick<CosiCalls, 'cosiList'>,

@@ -7,7 +7,9 @@ import { etcdSubnet } from './etcd-subnet.ts';
 import { auditPolicy, podSecurity } from './kubernetes-defaults.ts';
 import { kubernetesImages } from './kubernetes-images.ts';
 
-/** The `cluster` section of every machine up to 1.13; what only control planes may hold is in controlPlaneClusterConfig. */
+/**
+ * The `cluster` section of any machine, up to Talos 1.13. `controlPlaneClusterConfig` adds the control plane fields.
+ */
 export const clusterConfig = (spec: RackSpec, secrets: TalosSecrets) => ({
   id: secrets.clusterId,
   secret: secrets.clusterSecret,
@@ -21,11 +23,11 @@ export const clusterConfig = (spec: RackSpec, secrets: TalosSecrets) => ({
   },
   token: secrets.bootstrapToken,
   ca: { crt: encodePem(secrets.kubernetesCa.crt), key: '' },
-  // The registry that Talos would use is a service in the internet; who is a member is in the rack file.
+  // The default discovery service needs internet access, and the rack file already lists the members.
   discovery: { enabled: false },
 });
 
-/** The `cluster` section of a control plane up to 1.13: keys of the authorities, and the components of Kubernetes. */
+/** The `cluster` section of a control plane, up to Talos 1.13: adds the CA keys and the Kubernetes components. */
 export function controlPlaneClusterConfig(contract: TalosContract, request: MachineConfigRequest) {
   const { spec, secrets } = request;
   const { cluster, kubernetes } = spec;
@@ -39,13 +41,13 @@ export function controlPlaneClusterConfig(contract: TalosContract, request: Mach
     apiServer: {
       image: images.apiServer,
       certSANs: apiServerNames(spec),
-      // 1.12 and newer no longer write it: such policies are gone from Kubernetes.
+      // Talos 1.12 and later omit it, because Kubernetes removed PodSecurityPolicy.
       ...(hasSince(contract, 'v1.12') ? {} : { disablePodSecurityPolicy: true }),
       admissionControl: [{ name: 'PodSecurity', configuration: podSecurity }],
       auditPolicy,
     },
     controllerManager: { image: images.controllerManager },
-    // Whoever brings the pod network without Talos brings the routing of Services with it.
+    // An externally installed CNI also replaces kube-proxy.
     proxy: cluster.cni === 'none' ? { disabled: true } : { image: images.proxy },
     scheduler: { image: images.scheduler },
     etcd: etcdConfig(request),
@@ -60,23 +62,23 @@ export const etcdConfig = ({ spec, machine, secrets }: MachineConfigRequest) => 
 
 export const clusterEndpoint = ({ network }: RackSpec): string => `https://${network.vip}:6443`;
 
-/** What the API server's certificate is for; 127.0.0.1 is KubePrism, by which each node reaches whichever one is up. */
+/** SANs of the API server certificate. 127.0.0.1 is for KubePrism, each node's load balancer for the API servers. */
 export const apiServerNames = ({ network, machines }: RackSpec): string[] => [
   network.vip,
   ...machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
   '127.0.0.1',
 ];
 
-/** Where kubelets take the address of their node from. */
+/** The subnets from which kubelets choose their node IP. */
 export const kubeletSubnets = (spec: RackSpec): string[] => withoutVip(spec, spec.cluster.kubeletSubnets);
 
-/** Not the shared address, which moves from one machine to another. */
+/** Excludes the VIP, which moves between machines. */
 const withoutVip = ({ network }: RackSpec, subnets: readonly string[] = [network.subnet]): string[] => [
   ...subnets,
   `!${network.vip}/32`,
 ];
 
-/** Exactly one of the two is there. */
+/** Exactly one of the two secrets is set. */
 const encryptionSecret = ({ secretboxEncryptionSecret, aescbcEncryptionSecret }: TalosSecrets) => ({
   ...(secretboxEncryptionSecret === undefined ? {} : { secretboxEncryptionSecret }),
   ...(aescbcEncryptionSecret === undefined ? {} : { aescbcEncryptionSecret }),

@@ -5,11 +5,11 @@ import { parseDocuments } from '../../document/parse-documents.ts';
 import { placeholderRequest } from '../placeholder-request.ts';
 import { renderMachineConfig } from '../render-machine-config.ts';
 
-/** The kernel modules that a machine's config has Talos load, its patches counted in. Fault `talos/patch-refused`. */
+/** Lists the kernel modules that a machine's patched config loads. Throws `talos/patch-refused`. */
 export const kernelModules = (spec: RackSpec, machine: MachineSpec): string[] =>
   kernelModulesIn(renderMachineConfig(placeholderRequest(spec, machine)));
 
-/** The same for the text of a config. */
+/** Lists the kernel modules that a config loads. */
 export function kernelModulesIn(config: string): string[] {
   const { documents } = parseDocuments(config);
   return documents.flatMap(({ kind, name, root }) => {

@@ -1,6 +1,6 @@
-/** What Talos sets for Kubernetes by default, in the main document before 1.14 and in documents of its own since. */
+/** Talos defaults for Kubernetes: in the main document before 1.14, in separate documents since. */
 
-/** `baseline` everywhere but in kube-system, and a warning below `restricted`. */
+/** Enforces `baseline` everywhere except kube-system, and warns about anything below `restricted`. */
 export const podSecurity = {
   apiVersion: 'pod-security.admission.config.k8s.io/v1alpha1',
   kind: 'PodSecurityConfiguration',
@@ -17,13 +17,13 @@ export const podSecurity = {
 
 export const auditPolicy = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [{ level: 'Metadata' }] };
 
-/** Only who asks whether the API server lives may stay anonymous. */
+/** Allows anonymous access only to the health endpoints. */
 export const authentication = {
   anonymous: { conditions: ['/livez', '/readyz', '/healthz'].map((path) => ({ path })), enabled: true },
   jwt: [],
 };
 
-/** One that also runs workloads has to be reachable by load balancers. */
+/** Omitted on control planes that run workloads, which load balancers must be able to reach. */
 export const withoutLoadBalancers = { 'node.kubernetes.io/exclude-from-external-load-balancers': '' };
 
 export const kubePrismPort = 7445;

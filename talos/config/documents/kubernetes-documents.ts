@@ -15,7 +15,7 @@ import {
 import { kubernetesImages } from './kubernetes-images.ts';
 import { failureDomainLabels } from './node-labels.ts';
 
-/** Kubernetes as documents, in the order in which Talos 1.14 itself writes them. Certificates are plain PEM in these. */
+/** Builds the Kubernetes documents in the order that Talos 1.14 writes them. They hold plain PEM, not base64. */
 export function kubernetesDocuments(contract: TalosContract, request: MachineConfigRequest): PlainDocument[] {
   const { spec, machine, secrets } = request;
   const { cluster, kubernetes, name } = spec;
@@ -81,7 +81,7 @@ function controlPlaneDocuments(contract: TalosContract, spec: RackSpec, secrets:
     configDocument(contract, 'KubeAPIServerConfig', { image: images.apiServer, certExtraSANs: apiServerNames(spec) }),
     configDocument(contract, 'KubeControllerManagerConfig', { image: images.controllerManager }),
     configDocument(contract, 'KubeSchedulerConfig', { image: images.scheduler, config: {} }),
-    // Whoever brings the pod network without Talos brings the routing of Services with it.
+    // An externally installed CNI also replaces kube-proxy.
     configDocument(contract, 'KubeProxyConfig', {
       ...(hasPodNetwork ? {} : { enabled: false }),
       image: images.proxy,
@@ -95,8 +95,8 @@ function controlPlaneDocuments(contract: TalosContract, spec: RackSpec, secrets:
 }
 
 /**
- * `key2` and `key1` are how Talos before 1.14 called these keys: Secrets written by one can be read by the other. A
- * cluster old enough for AES-CBC may also hold Secrets from before it had a key.
+ * Uses the key names `key2` and `key1`, as Talos did before 1.14, so Secrets stay readable across versions. A cluster
+ * old enough to use AES-CBC may also hold unencrypted Secrets, hence the `identity` provider.
  */
 const encryptionAtRest = ({ secretboxEncryptionSecret, aescbcEncryptionSecret }: TalosSecrets) => ({
   resources: [

@@ -1,6 +1,6 @@
 import type { PlannedLink } from './plan-links.ts';
 
-/** The links as `machine.network.interfaces` of Talos 1.11 has them: each VLAN with the link that it is on. */
+/** Renders links as `machine.network.interfaces` for Talos 1.11, with each VLAN nested under its parent link. */
 export const legacyInterfaces = (links: readonly PlannedLink[]) =>
   links
     .filter(({ vlan }) => vlan === undefined)

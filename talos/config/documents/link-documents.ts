@@ -3,7 +3,7 @@ import type { TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import type { PlannedLink } from './plan-links.ts';
 
-/** A link as documents: Talos 1.12 and newer. */
+/** Renders a link as documents, for Talos 1.12 and later. */
 export function linkDocuments(contract: TalosContract, link: PlannedLink): PlainDocument[] {
   const { name, mtu, addresses, routes, dhcp, bond, vlan } = link;
   const common = {
@@ -17,32 +17,32 @@ export function linkDocuments(contract: TalosContract, link: PlannedLink): Plain
       : { routes: routes.map(({ to, via }) => ({ ...(to === undefined ? {} : { destination: to }), gateway: via })) }),
   };
   return [
-    // Without a document of its own Talos would ask DHCP on a physical link.
+    // A physical link without its own document would default to DHCP.
     bond !== undefined
       ? configDocument(contract, 'BondConfig', { ...common, links: [...bond.ports], ...bondSettings(bond) })
       : vlan !== undefined
         ? configDocument(contract, 'VLANConfig', { ...common, vlanID: vlan.id, parent: vlan.parent })
         : configDocument(contract, 'LinkConfig', common),
-    // The name of the machine is the rack file's, whatever the DHCP server calls it.
+    // The hostname comes from the rack file, never from the DHCP server.
     ...(dhcp ? [configDocument(contract, 'DHCPv4Config', { name, ignoreHostname: true })] : []),
   ];
 }
 
-/** How long a port has to be up or down, in milliseconds, before the bond believes it. */
+/** How long a port must stay up or down, in milliseconds, before the bond acts on it. */
 const settleMs = 200;
 
 function bondSettings({ mode, miimonMs, lacpRate, hashPolicy }: BondSpec) {
   return {
     bondMode: mode,
     miimon: miimonMs,
-    // Multiples of miimon, which 0 has none of.
+    // The delays must be multiples of miimon, so they are omitted when it is 0.
     ...(miimonMs === 0 ? {} : { updelay: delayOf(miimonMs), downdelay: delayOf(miimonMs) }),
     ...(hashPolicy === undefined ? {} : { xmitHashPolicy: hashPolicy }),
     ...(mode === '802.3ad' ? lacp(lacpRate) : {}),
   };
 }
 
-/** What the kernel takes for LACP when nobody says anything, and Talos wants said; it refuses a priority of 0. */
+/** The kernel's LACP defaults, which Talos requires explicitly. It rejects a priority of 0. */
 const lacp = (lacpRate: BondSpec['lacpRate']) => ({ lacpRate: lacpRate ?? 'slow', adActorSysPrio: 65_535 });
 
 const delayOf = (miimonMs: number) => Math.max(miimonMs, Math.floor(settleMs / miimonMs) * miimonMs);

@@ -11,14 +11,14 @@ import { networkSections } from './network-documents.ts';
 import { failureDomainLabels } from './node-labels.ts';
 import { mirrorSections } from './registry-mirrors.ts';
 
-/** The document without a kind: everything in 1.11, and in 1.14 what a machine needs to be one of its cluster. */
+/** Builds the main (v1alpha1) document. It is the whole config in Talos 1.11, and only the cluster identity in 1.14. */
 export function mainDocument(contract: TalosContract, request: MachineConfigRequest): PlainDocument {
   const { spec, machine, secrets } = request;
   const isControlPlane = machine.role === 'controlplane';
   const identity = {
     type: machine.role,
     token: secrets.trustdToken,
-    // A worker gets its certificate from a control plane, and must not hold the authority's key.
+    // A worker gets its certificate from a control plane and must not hold the CA key.
     ca: { crt: encodePem(secrets.osCa.crt), key: isControlPlane ? encodePem(secrets.osCa.key) : '' },
     certSANs: [machine.address],
   };
@@ -37,7 +37,7 @@ export function mainDocument(contract: TalosContract, request: MachineConfigRequ
   };
 }
 
-/** What became documents with 1.14. */
+/** The `machine` sections that became separate documents in Talos 1.14. */
 function machineSections(contract: TalosContract, request: MachineConfigRequest) {
   const { spec, machine, installDisk } = request;
   const hasDocuments = hasSince(contract, 'v1.12');

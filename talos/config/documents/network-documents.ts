@@ -8,12 +8,12 @@ import { ownProbe } from './own-probe.ts';
 import { planLinks } from './plan-links.ts';
 import { mirrorDocuments } from './registry-mirrors.ts';
 
-/** The machine's name, links, resolver, clock, mirrors and the shared address, as documents: Talos 1.12 and newer. */
+/** Builds the hostname, link, resolver, time, mirror and VIP documents, for Talos 1.12 and later. */
 export function networkDocuments(contract: TalosContract, request: MachineConfigRequest): PlainDocument[] {
   const { spec, machine } = request;
   const links = planLinks(request);
   return [
-    // `auto` has to be off beside a name: Talos' default would be a conflict.
+    // `auto` must be off when a hostname is set; the Talos default would conflict with it.
     configDocument(contract, 'HostnameConfig', { auto: 'off', hostname: machine.name }),
     ...links.flatMap((link) => linkDocuments(contract, link)),
     ...resolver(contract, spec.network.nameservers),
@@ -26,7 +26,7 @@ export function networkDocuments(contract: TalosContract, request: MachineConfig
   ];
 }
 
-/** The same in `machine.network` and `machine.time`: Talos 1.11, which has no documents for it. */
+/** The same settings as `machine.network` and `machine.time`, for Talos 1.11, which has no documents for them. */
 export function networkSections(request: MachineConfigRequest) {
   const { spec, machine } = request;
   const { nameservers, timeServers } = spec.network;
@@ -42,7 +42,7 @@ export function networkSections(request: MachineConfigRequest) {
 
 function resolver(contract: TalosContract, addresses: readonly string[]): PlainDocument[] {
   const nameservers = addresses.map((address) => ({ address }));
-  // Before 1.14 the resolver on the machine is one of the features of the main document.
+  // Before 1.14, host DNS is configured under `machine.features` in the main document.
   const hostDNS = hasSince(contract, 'v1.14') ? { enabled: true, forwardKubeDNSToHost: true } : undefined;
   if (nameservers.length === 0 && hostDNS === undefined) return [];
   return [
@@ -53,7 +53,7 @@ function resolver(contract: TalosContract, addresses: readonly string[]): PlainD
   ];
 }
 
-/** Without time servers in the rack file Talos asks one in the internet; a rack without internet must still boot. */
+/** Without NTP servers Talos uses a public one, so a boot timeout is set to let an offline rack boot. */
 const timeSync = ({ network: { timeServers } }: RackSpec) => ({
   enabled: true,
   ...(timeServers.length === 0 ? { bootTimeout: bootWithoutTime } : { ntp: { servers: timeServers } }),

@@ -1,8 +1,8 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 
 /**
- * What fails together, as labels of the node. Kubelets may give themselves this one of Kubernetes' own labels, and all
- * that are not Kubernetes' (admission plugin NodeRestriction).
+ * Returns node labels for a machine's failure domain. The NodeRestriction admission plugin lets a kubelet set the zone
+ * label, and any label outside the Kubernetes namespaces.
  */
 export function failureDomainLabels({ failureDomain }: MachineSpec): Readonly<Record<string, string>> {
   if (failureDomain === undefined) return {};

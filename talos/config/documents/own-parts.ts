@@ -5,14 +5,14 @@ import { parseDocuments } from '../../document/parse-documents.ts';
 import { placeholderRequest } from '../placeholder-request.ts';
 import { renderMachineConfig } from '../render-machine-config.ts';
 
-/** What Talos itself brings that a platform may bring, too. */
+/** What Talos itself provides that a platform may also provide. */
 export interface OwnParts {
   readonly hasPodNetwork: boolean;
   readonly hasProxy: boolean;
   readonly files: readonly { readonly path: string; readonly content: string }[];
 }
 
-/** By the config of a machine, its patches counted in. Fault `talos/patch-refused`. */
+/** Reads the built-in components from a machine's patched config. Throws `talos/patch-refused`. */
 export function ownParts(spec: RackSpec, machine: MachineSpec): OwnParts {
   const { documents } = parseDocuments(renderMachineConfig(placeholderRequest(spec, machine)));
   const at = (kind: string, ...path: string[]) => {
@@ -20,7 +20,7 @@ export function ownParts(spec: RackSpec, machine: MachineSpec): OwnParts {
     return root === undefined ? undefined : nodeAt(root, ...path);
   };
   const has = (kind: string) => documents.some((one) => one.kind === kind);
-  // Only control planes apply manifests, and up to 1.13 they apply what is not turned off.
+  // Only control planes apply manifests. Up to 1.13 they apply everything that is not disabled.
   const applies = machine.role === 'controlplane';
   const isOld = !has('KubeNetworkConfig');
   const files = at('', 'machine', 'files');

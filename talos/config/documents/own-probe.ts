@@ -3,9 +3,10 @@ import { contractOf, hasSince } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 
 /**
- * Talos calls a machine ready, and its new system good after an upgrade, only with a default route or when all of its probes pass
- * (`network.StatusController`). Where there is no gateway it therefore gets one, of its own API: there is nothing outside to reach,
- * and no other machine should decide. None where it needs none, nor before Talos 1.13, which has no such document.
+ * Adds a network probe if the rack has no gateway. Talos reports ready, and marks an upgrade as good, only with a
+ * default route or when all probes pass (`network.StatusController`). The probe targets the machine's own API, because
+ * nothing outside is reachable and readiness must not depend on another machine. Talos before 1.13 has no probe
+ * documents.
  */
 export const ownProbe = (spec: RackSpec, { address }: MachineSpec): PlainDocument[] =>
   spec.network.gateway === undefined && isEverConnected(spec)
@@ -18,6 +19,6 @@ export const ownProbe = (spec: RackSpec, { address }: MachineSpec): PlainDocumen
       ]
     : [];
 
-/** Whether Talos can come to call a machine of this rack connected. */
+/** Whether the Talos connectivity condition can ever be met in this rack. */
 export const isEverConnected = ({ network, talos }: RackSpec): boolean =>
   network.gateway !== undefined || hasSince(contractOf(talos.version), 'v1.13');

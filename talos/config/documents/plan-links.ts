@@ -2,25 +2,25 @@ import type { BondSpec, MachineSpec, RackSpec } from '../../../core/rack-spec/ra
 import { parseIpv4Subnet } from '../../../core/values/ipv4.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 
-/** One link of a machine as its config is to make it. */
+/** A link that the machine config will set up. */
 export interface PlannedLink {
   readonly kind: 'physical' | 'bond' | 'vlan';
   readonly name: string;
   readonly mtu?: number | undefined;
   readonly dhcp: boolean;
-  /** With prefix length. */
+  /** In CIDR notation. */
   readonly addresses: readonly string[];
-  /** One without `to` is the default route. */
+  /** A route without `to` is the default route. */
   readonly routes: readonly { readonly to?: string; readonly via: string }[];
-  /** The shared address that it may carry. */
+  /** The VIP that the link can hold. */
   readonly vip?: string;
   readonly bond?: BondSpec & { readonly ports: readonly string[] };
   readonly vlan?: { readonly id: number; readonly parent: string };
 }
 
 /**
- * The links of a machine: the one that carries its address first or, below a VLAN, second; then further VLANs on the same
- * port or bond, then further ports.
+ * Plans a machine's links, in this order: the primary port or bond, the VLAN that carries the machine's address (if
+ * any), additional VLANs on the same port or bond, and additional ports.
  */
 export function planLinks({ spec, machine, link, members = [], ports = [] }: MachineConfigRequest): PlannedLink[] {
   const { dhcp = false, mtu, bond, vlan, vlans = [], links = [] } = machine.network ?? {};
@@ -72,7 +72,7 @@ const ownAddress = ({ address, dhcp = false, mtu, routes = [] }: OwnAddress) => 
 
 const longestName = 15;
 
-/** `bond0.20`, or `vlan20` where the kernel has no room for the former. */
+/** Returns `bond0.20`, or `vlan20` if that would exceed the kernel's limit on link names. */
 function vlanName(parent: string, id: number): string {
   const name = `${parent}.${id}`;
   return name.length > longestName ? `vlan${id}` : name;

@@ -2,7 +2,7 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 
-/** A document for each mirror: Talos 1.12 and newer. */
+/** Builds one document per registry mirror, for Talos 1.12 and later. */
 export const mirrorDocuments = (contract: TalosContract, { registries }: RackSpec): PlainDocument[] =>
   Object.entries(registries?.mirrors ?? {}).map(([name, { endpoints, overridePath, fallback }]) =>
     configDocument(contract, 'RegistryMirrorConfig', {
@@ -12,7 +12,7 @@ export const mirrorDocuments = (contract: TalosContract, { registries }: RackSpe
     }),
   );
 
-/** The same in `machine.registries`: Talos 1.11. */
+/** The same settings as `machine.registries`, for Talos 1.11. */
 export const mirrorSections = ({ registries }: RackSpec) => {
   const mirrors = Object.entries(registries?.mirrors ?? {}).map(
     ([name, { endpoints, overridePath, fallback }]) =>

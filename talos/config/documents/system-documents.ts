@@ -4,12 +4,12 @@ import { configDocument, type PlainDocument } from '../../document-builder/confi
 import { installerImage } from '../installer-image.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 
-/** Membership, installation and what Talos since 1.14 sets for every new machine. */
+/** Builds the cluster identity and install documents, and the defaults that Talos 1.14 and later give a new machine. */
 export function systemDocuments(contract: TalosContract, request: MachineConfigRequest): PlainDocument[] {
   const { spec, machine, secrets, installDisk } = request;
   const { clusterId: clusterID, clusterSecret } = secrets;
   return [
-    // No DiscoveryServiceConfig: that service is in the internet, and who is a member is in the rack file.
+    // No DiscoveryServiceConfig: the service needs internet access, and the rack file already lists the members.
     configDocument(contract, 'DiscoveryIdentityConfig', { clusterID, clusterSecret }),
     configDocument(contract, 'UnattendedInstallConfig', {
       installer: { image: installerImage(spec) },

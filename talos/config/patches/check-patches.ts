@@ -12,20 +12,20 @@ import { renderUnpatchedConfig } from '../render-machine-config.ts';
 import { patchLayersOf } from './config-patches.ts';
 import { decisionOf } from './decided-fields.ts';
 
-/** A patch of the rack file that a machine would not get: where it is, which line of it, and what is wrong. */
+/** A rejected rack file patch, with the location and the problem. */
 export interface RefusedPatch {
   readonly layer: keyof PatchLayers;
   /** Index in its layer. */
   readonly index: number;
   readonly path: string;
-  /** Counts from 1 in the text of the patch. */
+  /** 1-based line in the patch text. */
   readonly line?: number;
   readonly message: string;
 }
 
 /**
- * What is wrong with the patches of one machine, before there is any: a patch that Talos would refuse, one that leads to
- * a config that Talos would refuse, and one that would change what the rack file decides. Quotes no value.
+ * Validates a machine's patches without needing the machine. Rejects a patch that Talos would reject, one that produces
+ * an invalid config, and one that changes a field managed by the rack file. Never quotes a value.
  */
 export function checkPatches(spec: RackSpec, machine: MachineSpec): readonly RefusedPatch[] {
   const minor = contractOf(spec.talos.version);
@@ -48,7 +48,7 @@ export function checkPatches(spec: RackSpec, machine: MachineSpec): readonly Ref
         return what === undefined ? [] : [{ ...change, what }];
       });
       for (const [at, { document, path, what }] of decided.entries()) {
-        // One sentence a decision is enough.
+        // Report each managed setting once.
         if (decided.findIndex((one) => one.what === what) !== at) continue;
         refuse(placeIn(patch, document, path), `${document}: a patch must not change ${what}`);
       }
@@ -69,17 +69,17 @@ const problemsOf = (config: string, minor: TalosContract) => validateConfig(conf
 const keyOf = ({ document, path, message }: { document: string; path: string; message: string }) =>
   JSON.stringify([document, path, message]);
 
-/** Only the places of the differences are used, so that nobody can guess from a fingerprint. */
+/** Only the paths of the differences are used, so secret fingerprints need no random key. */
 const noRandom = { bytes: (count: number) => new Uint8Array(count) };
 
-/** Where in the patch a place of the config is written, or what is nearest to it. */
+/** Finds the line of the patch that sets a config path, or its nearest ancestor. */
 function placeIn({ text }: ConfigPatch, document: string, path: string): { path: string; line?: number } {
   const found = parseDocuments(text).documents.find((one) => titleOf(one) === document);
   if (found === undefined) return { path };
   const keys = path.replaceAll(/\[\d+\]/g, '').split('.');
   for (let count = keys.length; count > 0; count -= 1) {
     const above = count === 1 ? found.root : nodeAt(found.root, ...keys.slice(0, count - 1));
-    // The key itself: a mapping begins on the line after it.
+    // Use the key's line, since a mapping value starts on the next one.
     const key = isMap(above) ? pairOf(above, keys[count - 1] ?? '')?.key : undefined;
     const line = isScalar(key) ? found.lineOf(key) : undefined;
     if (line !== undefined) return { path, line };

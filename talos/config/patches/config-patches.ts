@@ -3,7 +3,7 @@ import type { ConfigPatchSpec, MachineSpec, RackSpec } from '../../../core/rack-
 import type { ConfigPatch, PatchLayers } from '../../patch/apply-patches.ts';
 import { renderConfigText } from '../render-config-text.ts';
 
-/** The patches of a machine, layer by layer: of all machines, of its role, of its class, and its own. */
+/** Returns a machine's patches by layer: all machines, role, class and machine. */
 export function patchLayersOf(spec: RackSpec, machine: MachineSpec): Required<PatchLayers> {
   const { role, class: name } = machine;
   const { classes = {}, patches = {} } = spec;
@@ -17,7 +17,7 @@ export function patchLayersOf(spec: RackSpec, machine: MachineSpec): Required<Pa
   };
 }
 
-/** A patch as text: a strategic merge, or a JSON patch when it is a list. */
+/** Renders a patch as text: a JSON patch if it is a list, otherwise a strategic merge patch. */
 export function patchText({ file, inline }: ConfigPatchSpec): string {
   if (inline === undefined) throw new Error(`the patch ${String(file)} was not loaded`);
   if (typeof inline === 'string') return inline;

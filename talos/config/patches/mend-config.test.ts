@@ -6,7 +6,7 @@ import { validateConfig } from '../../validate/validate-config.ts';
 import { renderMachineConfig } from '../render-machine-config.ts';
 import { mendConfig } from './mend-config.ts';
 
-/** The config of a machine as an earlier version wrote it. */
+/** Renders a machine config as an earlier Rackwright version did. */
 function earlier(role: 'controlplane' | 'worker', spec = exampleSpec()) {
   const request = exampleRequest(role, spec);
   const now = renderMachineConfig(request);
@@ -17,26 +17,28 @@ function earlier(role: 'controlplane' | 'worker', spec = exampleSpec()) {
 }
 
 describe('mendConfig', () => {
-  it('makes of the config of an earlier version the one of today, and says what was wrong', () => {
+  it('updates a config from an earlier version and reports the known issues', () => {
     const { request, now, then } = earlier('controlplane');
     expect(then).toContain('advertisedSubnets');
     const { config, mended, untilReboot } = mendConfig(then, request);
-    expect(untilReboot).toEqual(['etcd listens on the shared address only from its next boot on']);
+    expect(untilReboot).toEqual(['etcd will listen on the VIP only after the next reboot']);
     expect(mended).toEqual([
-      'etcd does not listen on the shared address',
-      'without a gateway Talos never calls it ready',
+      'etcd does not listen on the VIP',
+      'missing network probe (without a gateway, Talos never reports the node as ready)',
     ]);
     expect(diffConfigs(now, config, { minor: 'v1.13', random: trueRandom })).toEqual([]);
     expect(validateConfig(config, { minor: 'v1.13' })).toEqual([]);
     expect(mendConfig(config, request)).toEqual({ config, mended: [], untilReboot: [] });
   });
 
-  it('gives a worker the probe that it lacks', () => {
+  it('adds the missing probe to a worker', () => {
     const { request, then } = earlier('worker');
-    expect(mendConfig(then, request).mended).toEqual(['without a gateway Talos never calls it ready']);
+    expect(mendConfig(then, request).mended).toEqual([
+      'missing network probe (without a gateway, Talos never reports the node as ready)',
+    ]);
   });
 
-  it('leaves alone what somebody else wrote there', () => {
+  it('preserves values that Rackwright did not write', () => {
     const { request, now } = earlier('controlplane', exampleSpec({ network: { gateway: '10.0.0.1' } }));
     const own = now.replace('subnet: 10.0.0.0/24', 'advertisedSubnets:\n      - 10.0.0.0/25');
     expect(own).not.toBe(now);

@@ -9,19 +9,19 @@ import { ownProbe } from '../documents/own-probe.ts';
 import { renderConfigText } from '../render-config-text.ts';
 
 interface Mistake {
-  /** What is wrong with a machine that has it, in words. */
+  /** Describes the issue, for display. */
   readonly says: string;
-  /** What stays as it is until the machine has booted again, in words. */
+  /** Describes what persists until the next reboot, for display. */
   readonly untilReboot?: string;
-  /** The patch that mends it; `undefined` where there is nothing to mend. */
+  /** Returns the patch that fixes the issue, or `undefined` if the config is not affected. */
   readonly patch: (documents: readonly ConfigDocument[], spec: RackSpec, machine: MachineSpec) => string | undefined;
 }
 
-/** What earlier versions of Rackwright wrote into configs, and would not write today. One row an idea. */
+/** Known issues in configs that earlier Rackwright versions generated. */
 const mistakes: readonly Mistake[] = [
   {
-    says: 'etcd does not listen on the shared address',
-    untilReboot: 'etcd listens on the shared address only from its next boot on',
+    says: 'etcd does not listen on the VIP',
+    untilReboot: 'etcd will listen on the VIP only after the next reboot',
     patch(documents, spec, machine) {
       const main = documents.find(({ kind }) => kind === '')?.source.toJS() as MainDocument | undefined;
       const { network, cluster } = spec;
@@ -32,7 +32,7 @@ const mistakes: readonly Mistake[] = [
     },
   },
   {
-    says: 'without a gateway Talos never calls it ready',
+    says: 'missing network probe (without a gateway, Talos never reports the node as ready)',
     patch(documents, spec, machine) {
       const probe = documents.some(({ kind }) => kind.endsWith('ProbeConfig')) ? [] : ownProbe(spec, machine);
       return probe.length === 0 ? undefined : renderConfigText(probe);
@@ -51,8 +51,8 @@ interface Mended {
 }
 
 /**
- * The config of a machine as it runs, without the mistakes of earlier versions, and what they were; all else stays as it is. What
- * the rack file's patches say is left alone.
+ * Fixes the known issues in a live config and reports which were found. Everything else is preserved, including values
+ * set by the rack file's patches.
  */
 export function mendConfig(
   config: string,

@@ -10,7 +10,7 @@ const clientAuth = '1.3.6.1.5.5.7.3.2';
 const serverAuth = '1.3.6.1.5.5.7.3.1';
 
 describe('createAuthority', () => {
-  it('makes an authority of ten years of 365 days', async () => {
+  it('creates a CA that is valid for 3650 days', async () => {
     const certificate = new X509Certificate(
       (await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports)).crt,
     );
@@ -26,7 +26,7 @@ describe('createAuthority', () => {
     expect(new X509Certificate(crt).subject).toBeFalsy();
   });
 
-  it('never makes the same serial number or key twice', async () => {
+  it('never repeats a serial number or key', async () => {
     const [one, two] = await Promise.all([
       createAuthority({ kind: 'ed25519' }, ports),
       createAuthority({ kind: 'ed25519' }, ports),
@@ -35,7 +35,7 @@ describe('createAuthority', () => {
     expect(one.key).not.toBe(two.key);
   });
 
-  it('makes a positive serial number of 16 bytes from whatever random bytes', async () => {
+  it('generates a positive 16-byte serial number from any random bytes', async () => {
     for (const byte of [0x00, 0xff]) {
       const random = { bytes: (count: number) => new Uint8Array(count).fill(byte) };
       const { crt } = await createAuthority({ kind: 'ed25519' }, { ...ports, random });
@@ -45,7 +45,7 @@ describe('createAuthority', () => {
 });
 
 describe('createLeaf', () => {
-  it('signs with the authority, for one usage only', async () => {
+  it('issues a certificate signed by the CA with a single usage', async () => {
     for (const kind of ['ed25519', 'ecdsa-p256'] as const) {
       const authority = await createAuthority({ kind, organization: 'talos' }, ports);
       const leaf = await createLeaf(
@@ -62,7 +62,7 @@ describe('createLeaf', () => {
     }
   });
 
-  it('follows the algorithm of the authority when it is not told a kind', async () => {
+  it('defaults to the key algorithm of the CA', async () => {
     for (const kind of ['ed25519', 'ecdsa-p256'] as const) {
       const authority = await createAuthority({ kind }, ports);
       const leaf = await createLeaf({ authority, usage: 'client', hours: 1 }, ports);
@@ -70,14 +70,14 @@ describe('createLeaf', () => {
     }
   });
 
-  it('signs with authorities that others made, of larger curves and of RSA', async () => {
+  it('signs with external CAs that use larger curves or RSA', async () => {
     const pairs = [
       generateKeyPairSync('ec', { namedCurve: 'secp384r1' }),
       generateKeyPairSync('ec', { namedCurve: 'secp521r1' }),
       generateKeyPairSync('rsa', { modulusLength: 2048 }),
     ];
     for (const { privateKey, publicKey } of pairs) {
-      // The certificate only lends its name: what signs is the key.
+      // The certificate only supplies the issuer name; the key signs.
       const { crt } = await createAuthority({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports);
       const authority = { crt, key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() };
       const leaf = await createLeaf({ authority, kind: 'ecdsa-p256', usage: 'client', hours: 1 }, ports);
@@ -85,7 +85,7 @@ describe('createLeaf', () => {
     }
   });
 
-  it('names the addresses of a server', async () => {
+  it('adds the addresses of a server as SANs', async () => {
     const authority = await createAuthority({ kind: 'ed25519' }, ports);
     const leaf = await createLeaf(
       { authority, kind: 'ed25519', commonName: 'node-1', usage: 'server', addresses: ['10.0.0.11'], hours: 24 },

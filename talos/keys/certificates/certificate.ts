@@ -30,10 +30,10 @@ interface Ports {
 }
 
 const hour = 3_600_000;
-/** Ten years of 365 days, as Talos gives its authorities. */
+/** Ten years of 365 days, the CA lifetime that Talos uses. */
 const authorityHours = 87_600;
 
-/** A new certificate authority; without an organization its subject is empty, as Talos makes its aggregator CA. */
+/** Creates a CA. Without an organization its subject is empty, like the aggregator CA that Talos generates. */
 export async function createAuthority(
   { kind, organization }: { kind: Exclude<KeyKind, 'rsa-4096'>; organization?: string },
   ports: Ports,
@@ -55,25 +55,25 @@ export async function createAuthority(
 
 export interface LeafRequest {
   readonly authority: CertificateAndKey;
-  /** Of the key that it certifies; that of the authority when left out. */
+  /** Algorithm of the new key. Defaults to that of the CA. */
   readonly kind?: KeyKind;
   readonly organizations?: readonly string[];
   readonly commonName?: string;
   readonly usage: 'client' | 'server';
-  /** Addresses under which a server is reached. */
+  /** IP SANs of a server certificate. */
   readonly addresses?: readonly string[];
-  /** From now on. */
+  /** Lifetime, counted from now. */
   readonly hours: number;
-  /** Also good for key encipherment, as Kubernetes' certificates are. */
+  /** Adds the key encipherment usage, as in Kubernetes certificates. */
   readonly keyEncipherment?: true;
-  /** How much earlier than now it is good already, for a peer whose clock is behind. */
+  /** How far to backdate `notBefore`, for peers whose clocks are behind. */
   readonly backdated?: Millis;
 }
 
-/** A clock that was set back by so little does no harm to a certificate that is good for hours. */
+/** Clock skew that is harmless for a certificate that is valid for hours. */
 const mostBehind: Millis = minutes(5);
 
-/** What an authority says of the time: it was made before now, and has not ended. Faults as of `createLeaf`. */
+/** Checks that the CA is valid at the current time. Throws the faults listed for `createLeaf`. */
 function ensureInLife({ notBefore, notAfter, subject }: X509Certificate, { clock }: Pick<Ports, 'clock'>): void {
   const now = clock.now();
   if (now.getTime() + mostBehind < notBefore.getTime())
@@ -82,8 +82,8 @@ function ensureInLife({ notBefore, notAfter, subject }: X509Certificate, { clock
 }
 
 /**
- * A certificate of the authority for a new key, good for one usage only: Talos refuses clients that have both. Faults
- * `talos/authority-not-begun` and `talos/authority-expired` when the clock, or the authority, is out of date.
+ * Issues a certificate for a new key, with a single usage, because Talos rejects client certificates that have both.
+ * Throws `talos/authority-not-begun` if the clock is behind the CA, and `talos/authority-expired`.
  */
 export async function createLeaf(request: LeafRequest, ports: Ports): Promise<CertificateAndKey> {
   const authority = new X509Certificate(request.authority.crt);

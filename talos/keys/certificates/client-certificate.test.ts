@@ -10,13 +10,13 @@ import { createAdminKeys } from './client-certificate.ts';
 const ports = { clock: new VirtualClock(), random: trueRandom };
 
 describe('createAdminKeys', () => {
-  it('makes an admin of one year, who can prove it to whoever knows the authority', async () => {
+  it('issues a one-year admin certificate that verifies against the CA', async () => {
     const osCa = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
     const keys = await createAdminKeys({ osCa }, ports);
     const certificate = new X509Certificate(keys.cert);
     expect(certificate.subject).toBe('O=os:admin');
     expect(certificate.verify(new X509Certificate(keys.ca).publicKey)).toBe(true);
-    // A machine whose clock is a few seconds behind takes it too; its life is that of talosctl's.
+    // It is backdated for machines whose clocks are a few seconds behind, and has the same lifetime as with talosctl.
     expect(certificate.validFromDate).toEqual(new Date('2025-12-31T23:59:50Z'));
     expect(certificate.validToDate).toEqual(new Date('2026-12-31T23:59:50Z'));
     expect(keys.ca).toBe(osCa.crt);

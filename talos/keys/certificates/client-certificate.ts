@@ -5,9 +5,9 @@ import type { TalosSecrets } from '../secrets/talos-secrets.ts';
 import type { TalosKeys } from '../talos-keys.ts';
 import { createLeaf } from './certificate.ts';
 
-/** One year, the life of the certificates that talosctl makes. */
+/** One year, the default lifetime in talosctl. */
 const usualHours = 8_760;
-/** Machines refuse a certificate that is not valid yet by their clock: this is more than their clocks may be behind. */
+/** Allows for clock skew: a machine rejects a certificate that is not yet valid by its own clock. */
 const backdated = seconds(10);
 
 function earlier(now: Date): Date {
@@ -16,7 +16,7 @@ function earlier(now: Date): Date {
   return then;
 }
 
-/** A new client of the Talos API, made without asking a machine. The private key is new each time. */
+/** Issues a Talos API client certificate offline, with a new private key. */
 export async function createClientKeys(
   secrets: Pick<TalosSecrets, 'osCa'>,
   { roles, hours = usualHours }: { roles: readonly TalosRole[]; hours?: number },
@@ -29,7 +29,7 @@ export async function createClientKeys(
   return { ca: secrets.osCa.crt, cert: leaf.crt, key: leaf.key };
 }
 
-/** A new admin of the Talos API: role `os:admin`, which allows everything. */
+/** Issues a Talos API client certificate with the role `os:admin`, which allows everything. */
 export const createAdminKeys = (
   secrets: Pick<TalosSecrets, 'osCa'>,
   ports: { clock: Clock; random: Random },

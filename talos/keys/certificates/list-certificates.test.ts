@@ -13,7 +13,7 @@ const clock = new VirtualClock();
 const ports = { clock, random: trueRandom };
 
 describe('listCertificates', () => {
-  it('names every certificate with the days that it has left, the most urgent first', async () => {
+  it('lists every certificate with its remaining days, soonest expiry first', async () => {
     const secrets = await smallSecrets(clock);
     const keys = await createClientKeys(secrets, { roles: ['os:operator', 'os:admin'], hours: 36 }, ports);
     const kubeconfig = await createAdminKubeconfig(secrets, { cluster: 'rack-1', endpoint: 'https://x:6443' }, ports);
@@ -33,14 +33,14 @@ describe('listCertificates', () => {
     expect(listCertificates({ talosconfig }, later)[0]).toMatchObject({ daysLeft: -1 });
   });
 
-  it('lists each authority of a bundle, and leaves out users without a certificate', async () => {
+  it('lists each CA of a bundle and skips users without a certificate', async () => {
     const [one, two] = await Promise.all([smallSecrets(clock), smallSecrets(clock)]);
     const ca = Buffer.from(one.kubernetesCa.crt + two.kubernetesCa.crt).toString('base64');
     const kubeconfig = `clusters: [{name: a, cluster: {certificate-authority-data: ${ca}}}]\nusers: [{name: u, user: {token: x}}]\n`;
     expect(listCertificates({ kubeconfig: parseKubeconfig(kubeconfig) }, clock)).toHaveLength(2);
   });
 
-  it('leaves out none without a word: what cannot be read is told by its name', () => {
+  it('reports unreadable certificates by name', () => {
     const base64 = (text: string) => Buffer.from(text).toString('base64');
     const broken = base64('-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n');
     const user = (name: string, data: string) => `{name: ${name}, user: {client-certificate-data: ${data}}}`;
@@ -53,7 +53,7 @@ describe('listCertificates', () => {
     ]);
   });
 
-  it('refuses a kubeconfig that is none', () => {
+  it('rejects an invalid kubeconfig', () => {
     expect(() => parseKubeconfig('clusters: CANARY')).toThrow(
       expect.objectContaining({ code: 'talos/kubeconfig-invalid' }),
     );

@@ -5,7 +5,7 @@ import { type AuthorityCertificates, authorities, readCertificate } from '../sec
 import { splitPem } from './split-pem.ts';
 
 export interface ListedCertificate {
-  /** Which one it is, for people. */
+  /** Display name. */
   readonly name: string;
   readonly subject: string;
   readonly notAfter: Date;
@@ -13,7 +13,7 @@ export interface ListedCertificate {
   readonly daysLeft: number;
 }
 
-/** Everything that can hold certificates of a cluster, of which any may be left out. */
+/** The places that hold a cluster's certificates. All are optional. */
 export interface CertificateSources {
   readonly secrets?: AuthorityCertificates;
   readonly talosconfig?: Talosconfig;
@@ -22,7 +22,7 @@ export interface CertificateSources {
 
 const dayMs = 86_400_000;
 
-/** Every certificate of these sources that can be read, the one that ends first at the top. */
+/** Lists every readable certificate, soonest expiry first. */
 export function listCertificates(sources: CertificateSources, clock: Pick<Clock, 'now'>): ListedCertificate[] {
   const now = clock.now().getTime();
   const listed = namedIn(sources).flatMap(([name, pem]) =>
@@ -38,8 +38,8 @@ export function listCertificates(sources: CertificateSources, clock: Pick<Clock,
 }
 
 /**
- * Which of them cannot be read, by the names that listCertificates would give them: nobody can tell how long they are
- * good.
+ * Lists the certificates that cannot be parsed, whose expiry is therefore unknown. Uses the same names as
+ * `listCertificates`.
  */
 export const unreadableCertificates = (sources: CertificateSources): string[] =>
   namedIn(sources)
@@ -49,7 +49,7 @@ export const unreadableCertificates = (sources: CertificateSources): string[] =>
     })
     .map(([name]) => name);
 
-/** The text is empty where a user has no certificate. */
+/** `pem` is empty for a user without a certificate. */
 type Named = readonly [name: string, pem: string];
 
 const namedIn = ({ secrets, talosconfig, kubeconfig = [] }: CertificateSources): Named[] => [

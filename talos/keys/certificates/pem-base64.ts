@@ -1,4 +1,4 @@
-/** PEM in base64: how Talos carries certificates and keys in YAML. */
+/** Encodes PEM as base64, the form that Talos uses for certificates and keys in YAML. */
 export const encodePem = (pem: string): string => Buffer.from(pem, 'utf8').toString('base64');
 
 export const encodePair = ({ crt, key }: { crt: string; key: string }) => ({

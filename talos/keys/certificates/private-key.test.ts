@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createKeyPair, encodePrivateKey, opensslPem } from './private-key.ts';
 
 describe('encodePrivateKey', () => {
-  it('labels an Ed25519 key as Talos wants it, and opensslPem makes it readable again', async () => {
+  it('writes an Ed25519 key with the Talos PEM label, which opensslPem converts back', async () => {
     const pem = encodePrivateKey((await createKeyPair('ed25519')).privateKey);
     expect(pem).toMatch(/^-----BEGIN ED25519 PRIVATE KEY-----\n[^]*\n-----END ED25519 PRIVATE KEY-----\n$/);
     expect(() => createPrivateKey(pem)).toThrow();

@@ -1,6 +1,6 @@
 import { createPrivateKey, KeyObject, type webcrypto } from 'node:crypto';
 
-/** The three kinds of key in a Talos cluster. */
+/** The key algorithms used in a Talos cluster. */
 export type KeyKind = 'ed25519' | 'ecdsa-p256' | 'rsa-4096';
 
 const generation = {
@@ -19,8 +19,8 @@ export async function createKeyPair(kind: KeyKind): Promise<webcrypto.CryptoKeyP
 }
 
 /**
- * A private key as PEM under the label by which Talos chooses its parser: `ED25519 PRIVATE KEY` (PKCS #8),
- * `EC PRIVATE KEY` (SEC 1, RFC 5915) or `RSA PRIVATE KEY` (PKCS #1, RFC 8017).
+ * Encodes a private key with the PEM label that selects the Talos parser: `ED25519 PRIVATE KEY` (PKCS #8), `EC PRIVATE
+ * KEY` (SEC 1, RFC 5915) or `RSA PRIVATE KEY` (PKCS #1, RFC 8017).
  */
 export function encodePrivateKey(key: webcrypto.CryptoKey): string {
   const object = KeyObject.from(key);
@@ -37,10 +37,10 @@ export function encodePrivateKey(key: webcrypto.CryptoKey): string {
   }
 }
 
-/** The same key under a label that OpenSSL knows: it refuses Talos' label for Ed25519, whose body is plain PKCS #8. */
+/** Relabels a key for OpenSSL, which rejects the Talos label for Ed25519. The body is plain PKCS #8. */
 export const opensslPem = (pem: string): string => pem.replaceAll('ED25519 PRIVATE KEY', 'PRIVATE KEY');
 
-/** The kind of new keys under an authority with this key: of its algorithm, and for any elliptic curve P-256. */
+/** Returns the algorithm for keys issued by a CA with this key: the same one, with P-256 for any elliptic curve. */
 export function keyKindOf(pem: string): KeyKind {
   switch (createPrivateKey(opensslPem(pem)).asymmetricKeyType) {
     case 'ed25519':
@@ -53,8 +53,8 @@ export function keyKindOf(pem: string): KeyKind {
 }
 
 /**
- * The key for signing, with the algorithm that it signs by: that of Go's x509 package for Ed25519 and elliptic curves,
- * and SHA-512 for RSA, as Talos chooses. Throws when the text holds no such key.
+ * Imports a signing key with its signature algorithm: that of Go's x509 package for Ed25519 and ECDSA, and SHA-512 for
+ * RSA, as in Talos. Throws if the PEM holds no valid key.
  */
 export function importSigningKey(pem: string): {
   key: webcrypto.CryptoKey;
@@ -83,7 +83,7 @@ function signing({ asymmetricKeyType, asymmetricKeyDetails }: KeyObject): Signin
   ];
 }
 
-/** OpenSSL's names of the curves, and the hash that is as strong (RFC 5758 3.2). */
+/** Curves by their OpenSSL names, each with the hash of matching strength (RFC 5758 3.2). */
 const curves: Readonly<Record<string, { name: string; hash: string }>> & {
   prime256v1: { name: string; hash: string };
 } = {

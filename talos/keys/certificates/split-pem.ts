@@ -1,3 +1,3 @@
-/** The certificates of a text that may hold several, such as a bundle of authorities; what is between them is left out. */
+/** Splits a PEM bundle into its certificates, dropping any text between them. */
 export const splitPem = (pem: string): string[] =>
   pem.match(/-----BEGIN CERTIFICATE-----[^]*?-----END CERTIFICATE-----/g) ?? [];

@@ -27,7 +27,7 @@ const clock = new VirtualClock();
 const ports = { clock, random: trueRandom };
 const late = { now: () => new Date('2050-01-01T00:00:00Z') };
 
-/** What an editor, a disk or a person does to a text. */
+/** Corrupts a text the way an editor, a disk or a person might. */
 const damage = fc.record({
   at: fc.nat(),
   length: fc.nat({ max: 400 }),
@@ -55,7 +55,7 @@ describe('no secret', () => {
     leaksIn = leakFinder(secrets, { identity, clientKey: keys.key });
   });
   const random = () => Buffer.from(trueRandom.bytes(32)).toString('base64');
-  /** What the operator would be shown of it, if it is refused. */
+  /** Returns everything that the operator could see of a failure. */
   const shownOf = (attempt: () => unknown): string => {
     try {
       attempt();
@@ -65,14 +65,14 @@ describe('no secret', () => {
     }
   };
 
-  it('is missed by the finder', () => {
+  it('is missed by the leak finder', () => {
     expect(leaksIn(texts.secrets)).toHaveLength(9);
     expect(leaksIn(texts.talosconfig)).toEqual(['clientKey']);
     expect(leaksIn(secrets.osCa.crt + secrets.kubernetesCa.crt)).toEqual([]);
     expect(leaksIn(`unknown token ${secrets.trustdToken.slice(0, 18)}`)).toEqual(['trustdToken']);
   });
 
-  it('is in what is said of a secrets file, a talosconfig or a kubeconfig that was damaged anywhere', () => {
+  it('appears in errors about a corrupted secrets file, talosconfig or kubeconfig', () => {
     const readers: [text: string, read: (text: string) => unknown][] = [
       [texts.secrets, (text) => checkSecrets(parseSecretsFile(text), late)],
       [texts.secrets, (text) => checkSecrets(parseSecretsFile(text), clock)],
@@ -100,14 +100,14 @@ describe('no secret', () => {
     }
   });
 
-  it('is in a list of certificates', () => {
+  it('appears in a list of certificates', () => {
     const talosconfig = parseTalosconfig(texts.talosconfig);
     const list = listCertificates({ secrets, talosconfig, kubeconfig: parseKubeconfig(texts.kubeconfig) }, clock);
     expect(list).toHaveLength(8);
     expect(leaksIn(everythingOf(list))).toEqual([]);
   });
 
-  it('is in sealed secrets, or in what is said when they do not open', async () => {
+  it('appears in encrypted secrets or in a decryption error', async () => {
     const sealed = await sealSecrets(texts.secrets, identity);
     expect(leaksIn(sealed)).toEqual([]);
     const other = await createSealIdentity();
@@ -128,7 +128,7 @@ describe('no secret', () => {
     supportedTalosMinors.flatMap((minor) =>
       (['controlplane', 'worker'] as const).map((role) => [minor, role] as const),
     ),
-  )('is in what a machine says of the config that Talos %s gets for a %s', (minor, role) => {
+  )('appears in a redacted message about the Talos %s config of a %s', (minor, role) => {
     const config = renderMachineConfig({ ...exampleRequest(role, exampleSpec({ talos: `${minor}.0` })), secrets });
     expect(leaksIn(config).length).toBeGreaterThan(2);
     const redact = redactorFor(config);
@@ -143,7 +143,7 @@ describe('no secret', () => {
     expect(redact('hostname: node-1, address 10.0.0.11')).toBe('hostname: node-1, address 10.0.0.11');
   });
 
-  it('of an authority is in the config of a worker', () => {
+  it('of a CA appears in a worker config', () => {
     for (const minor of supportedTalosMinors) {
       const config = renderMachineConfig({
         ...exampleRequest('worker', exampleSpec({ talos: `${minor}.0` })),

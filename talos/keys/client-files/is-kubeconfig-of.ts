@@ -2,7 +2,7 @@ import { Fault } from '../../../core/fault.ts';
 import { splitPem } from '../certificates/split-pem.ts';
 import { parseKubeconfig } from './parse-kubeconfig.ts';
 
-/** Whether a text is a kubeconfig that believes one of these authorities (PEM). Around a rotation either side may have two. */
+/** Whether a text is a kubeconfig that trusts one of these CAs (PEM). During a rotation, either side may have two. */
 export function isKubeconfigOf(text: string, authorities: string): boolean {
   try {
     const believed = parseKubeconfig(text).flatMap(({ pem }) => splitPem(pem));

@@ -21,8 +21,8 @@ interface Entries {
 }
 const read = (text: string) => parse(text) as Entries;
 
-describe('a kubeconfig of a person that ours is merged into', () => {
-  it('keeps every other cluster, and its comments', () => {
+describe('merging into an existing kubeconfig', () => {
+  it('preserves other clusters and comments', () => {
     const { text, context } = mergeKubeconfig(`# mine\n${kubeconfig('home', 'CA1')}`, kubeconfig('rack-7', 'CA2'));
     expect(text).toMatch(/^# mine\n/);
     expect(context).toBe('admin@rack-7');
@@ -33,13 +33,13 @@ describe('a kubeconfig of a person that ours is merged into', () => {
     });
   });
 
-  it('has the new keys in place of the old ones of the same cluster', () => {
+  it('replaces the old credentials of the same cluster', () => {
     const { text } = mergeKubeconfig(kubeconfig('rack-7', 'CA', 'old'), kubeconfig('rack-7', 'CA', 'new'));
     expect(read(text).users).toEqual([{ name: 'admin@rack-7', user: { 'client-key-data': 'new' } }]);
     expect(read(text).clusters).toHaveLength(1);
   });
 
-  it('keeps another cluster of the same name, and ours gets a number', () => {
+  it('adds a numeric suffix if another cluster has the same name', () => {
     const { text, context } = mergeKubeconfig(
       kubeconfig('rack-7', 'CA1', 'theirs'),
       kubeconfig('rack-7', 'CA2', 'ours'),
@@ -52,7 +52,7 @@ describe('a kubeconfig of a person that ours is merged into', () => {
     expect(read(text).contexts[1]?.context).toMatchObject({ cluster: 'rack-7-1', user: 'admin@rack-7-1' });
   });
 
-  it.each(['clusters: [', 'just words'])('is refused as it is when it cannot be read: %s', (broken) => {
-    expect(() => mergeKubeconfig(broken, kubeconfig('rack-7', 'CA'))).toThrow(/cannot be read/);
+  it.each(['clusters: [', 'just words'])('rejects a file that cannot be parsed: %s', (broken) => {
+    expect(() => mergeKubeconfig(broken, kubeconfig('rack-7', 'CA'))).toThrow(/Cannot parse/);
   });
 });

@@ -4,9 +4,9 @@ import { defineFault } from '../../../core/fault.ts';
 const kubeconfigInvalid = defineFault<{ reason: string }>('talos/kubeconfig-unreadable', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ reason }) => `The kubeconfig cannot be read: ${reason}`,
-  state: () => 'It was not touched.',
-  remedy: () => 'Mend it, or write into a file of its own with --file.',
+  title: ({ reason }) => `Cannot parse the kubeconfig: ${reason}`,
+  state: () => 'The file was not changed.',
+  remedy: () => 'Fix the file, or write to a separate one with --file.',
 });
 
 interface Kubeconfig {
@@ -16,20 +16,21 @@ interface Kubeconfig {
 }
 
 /**
- * A person's kubeconfig with our one cluster, user and context in it, and that context in use. Everything else stays as it is,
- * with its comments. Ours replace entries of the same names when those are of the same authority; beside another cluster of
- * that name they get a number. Fault `talos/kubeconfig-unreadable`.
+ * Merges one cluster, user and context into an existing kubeconfig and makes that context current. Other entries and
+ * comments are preserved. Entries with the same name are replaced if they have the same CA; otherwise the new ones get
+ * a numeric suffix. Throws `talos/kubeconfig-unreadable`.
  */
 export function mergeKubeconfig(existing: string, ours: string): { text: string; context: string } {
   const { clusters, users, contexts } = parse(ours) as Kubeconfig;
   const [cluster, user, context] = [clusters[0], users[0], contexts[0]];
-  if (cluster === undefined || user === undefined || context === undefined) throw new Error('ours has one of each');
+  if (cluster === undefined || user === undefined || context === undefined)
+    throw new Error('the kubeconfig to merge must have a cluster, a user and a context');
   if (existing.trim() === '') return { text: ours, context: context.name };
 
   const document = parseDocument(existing, { logLevel: 'error' });
   const [problem] = document.errors;
   if (problem !== undefined) throw kubeconfigInvalid({ reason: problem.message.split('\n')[0] ?? '' });
-  if (!isMap(document.contents)) throw kubeconfigInvalid({ reason: 'it is no mapping' });
+  if (!isMap(document.contents)) throw kubeconfigInvalid({ reason: 'it is not a mapping' });
 
   const authority = 'certificate-authority-data';
   const entriesOf = (key: string): readonly YAMLMap[] => {

@@ -5,9 +5,9 @@ import { parseTalosconfig } from './parse-talosconfig.ts';
 import { renderTalosconfig, type TalosconfigRequest, talosconfigContext } from './render-talosconfig.ts';
 
 /**
- * An existing talosconfig with our context in it, and that one in use. All other contexts stay as they are, with their
- * comments. A context of our name is replaced when it trusts an authority that we do; one of another cluster keeps its name,
- * and ours gets a number behind it, as `talosctl config merge` would give it. Fault `talos/talosconfig-invalid`.
+ * Merges a context into an existing talosconfig and makes it current. Other contexts and comments are preserved. A
+ * context with the same name is replaced if it trusts one of the same CAs; otherwise the new one gets a numeric suffix,
+ * as with `talosctl config merge`. Throws `talos/talosconfig-invalid`.
  */
 export function mergeTalosconfig(existing: string, ours: TalosconfigRequest): { text: string; context: string } {
   if (existing.trim() === '') return { text: renderTalosconfig(ours), context: ours.cluster };
@@ -21,7 +21,7 @@ export function mergeTalosconfig(existing: string, ours: TalosconfigRequest): { 
   for (let number = 1; !isFree(context); number += 1) context = `${ours.cluster}-${number}`;
 
   const document = parseDocument(existing, { logLevel: 'error' });
-  if (!isMap(document.contents)) throw talosconfigInvalid({ reasons: ['it is no mapping'] });
+  if (!isMap(document.contents)) throw talosconfigInvalid({ reasons: ['it is not a mapping'] });
   if (!isMap(document.get('contexts'))) document.set('contexts', document.createNode({}));
   document.set('context', context);
   document.setIn(['contexts', context], document.createNode(talosconfigContext(ours)));

@@ -4,9 +4,9 @@ import { decodePem } from '../certificates/pem-base64.ts';
 import { kubeconfigInvalid } from '../certificates/pki-faults.ts';
 
 export interface KubeconfigCertificate {
-  /** Whose it is, for people. */
+  /** Display name of the certificate's owner. */
   readonly of: string;
-  /** Empty where a user has none. */
+  /** Empty for a user without a certificate. */
   readonly pem: string;
 }
 
@@ -17,7 +17,7 @@ const file = z.object({
   users: z.array(z.object({ name, user: z.object({ 'client-certificate-data': data }) })).default([]),
 });
 
-/** The certificates in a file of kubectl. Fault `talos/kubeconfig-invalid`, which never quotes a value. */
+/** Extracts the certificates from a kubeconfig. Throws `talos/kubeconfig-invalid`, which never quotes a value. */
 export function parseKubeconfig(yaml: string): readonly KubeconfigCertificate[] {
   const parsed = file.safeParse(readYamlTexts(yaml));
   if (!parsed.success) throw kubeconfigInvalid(undefined);

@@ -39,7 +39,7 @@ const codeOf = (text: string) => {
 };
 
 describe('parseTalosconfig', () => {
-  it('reads what renderTalosconfig wrote', () => {
+  it('parses the output of renderTalosconfig', () => {
     const { cluster: name, endpoints, keys } = ours;
     expect(parseTalosconfig(renderTalosconfig(ours))).toEqual({
       context: name,
@@ -47,7 +47,7 @@ describe('parseTalosconfig', () => {
     });
   });
 
-  it('reads every context, also those that have no keys or only a target', () => {
+  it('parses every context, including those without credentials or with only a target', () => {
     const { context, contexts } = parseTalosconfig(theirs);
     expect(context).toBe('other');
     expect(contexts).toMatchObject([
@@ -59,12 +59,12 @@ describe('parseTalosconfig', () => {
     expect(old.contexts).toEqual([{ name: 'a', endpoints: ['10.0.0.1'], nodes: [] }]);
   });
 
-  it('knows a file without contexts, and one whose context is missing', () => {
+  it('accepts a file without contexts, or whose current context is missing', () => {
     expect(parseTalosconfig('context: ""\ncontexts: {}\n')).toEqual({ contexts: [] });
     expect(parseTalosconfig('context: gone\ncontexts: null\n')).toEqual({ contexts: [] });
   });
 
-  it('refuses anything else with one fault, which quotes no value', () => {
+  it('rejects anything else with one fault that quotes no value', () => {
     for (const text of [
       '',
       'CANARY',
@@ -85,7 +85,7 @@ describe('parseTalosconfig', () => {
 });
 
 describe('mergeTalosconfig', () => {
-  it('adds our context, uses it, and leaves everything else as it was written', () => {
+  it('adds the context, makes it current and preserves everything else', () => {
     const { text, context } = mergeTalosconfig(theirs, ours);
     expect(context).toBe('rack-1');
     expect(text).toContain(theirs.slice(theirs.indexOf('contexts:')));
@@ -93,7 +93,7 @@ describe('mergeTalosconfig', () => {
     expect(parseTalosconfig(text).contexts.map(({ name }) => name)).toEqual(['other', 'omni', 'rack-1']);
   });
 
-  it('replaces our own earlier context', () => {
+  it('replaces an earlier context of the same cluster', () => {
     const first = mergeTalosconfig(theirs, ours).text;
     const { text, context } = mergeTalosconfig(first, { ...ours, endpoints: ['10.0.0.13'] });
     expect(context).toBe('rack-1');
@@ -101,14 +101,14 @@ describe('mergeTalosconfig', () => {
     expect(parseTalosconfig(text).contexts).toHaveLength(3);
   });
 
-  it('never takes the name of another cluster', () => {
+  it('never overwrites the context of another cluster', () => {
     const { text, context } = mergeTalosconfig(theirs, { ...ours, cluster: 'other' });
     expect(context).toBe('other-1');
     expect(parseTalosconfig(text).contexts[0]).toMatchObject({ name: 'other', keys: keysOf('theirs') });
     expect(mergeTalosconfig(theirs, { ...ours, cluster: 'omni' }).context).toBe('omni-1');
   });
 
-  it('starts a new file in an empty one', () => {
+  it('fills an empty file', () => {
     for (const text of ['', '\n', 'context: ""\ncontexts: {}\n', 'context: ""\n']) {
       expect(parse(mergeTalosconfig(text, ours).text)).toEqual(parse(renderTalosconfig(ours)));
     }

@@ -6,16 +6,16 @@ import type { TalosKeys } from '../talos-keys.ts';
 
 export interface TalosconfigContext {
   readonly name: string;
-  /** Control planes, by which machines are reached. */
+  /** Control planes through which machines are reached. */
   readonly endpoints: readonly string[];
-  /** Machines that are meant when none are named. */
+  /** Default target nodes. */
   readonly nodes: readonly string[];
-  /** Absent where a service of its own lets people in, as Omni does. */
+  /** Absent if an external service such as Omni handles authentication. */
   readonly keys?: TalosKeys;
 }
 
 export interface Talosconfig {
-  /** The name of the one that is used when none is named; absent when that is none of them. */
+  /** Name of the current context. Absent if no context has that name. */
   readonly context?: string;
   readonly contexts: readonly TalosconfigContext[];
 }
@@ -24,10 +24,10 @@ const texts = z.preprocess((value) => (value === 'null' || value === '' ? [] : v
 const pem = z
   .string()
   .transform((encoded) => decodePem(encoded.replaceAll(/[\r\n]/g, '')))
-  .refine((decoded) => decoded.startsWith('-----BEGIN '), { error: 'must be PEM in base64' });
+  .refine((decoded) => decoded.startsWith('-----BEGIN '), { error: 'must be base64-encoded PEM' });
 
 const context = z.object({
-  /** What endpoints were called before Talos 0.4; talosctl reads it still. */
+  /** The name of `endpoints` before Talos 0.4, which talosctl still reads. */
   target: z.string().optional(),
   endpoints: texts,
   nodes: texts,
@@ -41,7 +41,7 @@ const file = z.object({
   contexts: z.union([z.record(z.string(), context), empty]).default({}),
 });
 
-/** Reads the file of talosctl. Fault `talos/talosconfig-invalid`, which never quotes a value. */
+/** Parses a talosconfig. Throws `talos/talosconfig-invalid`, which never quotes a value. */
 export function parseTalosconfig(yaml: string): Talosconfig {
   const parsed = file.safeParse(readYamlTexts(yaml));
   if (!parsed.success) {

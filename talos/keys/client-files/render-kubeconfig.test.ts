@@ -9,7 +9,7 @@ import { createAdminKubeconfig } from './render-kubeconfig.ts';
 const clock = new VirtualClock();
 
 describe('createAdminKubeconfig', () => {
-  it('is one that Kubernetes clients read, of an admin of one year', async () => {
+  it('is a valid kubeconfig with a one-year admin certificate', async () => {
     const secrets = await smallSecrets(clock);
     const request = { cluster: 'rack-1', endpoint: 'https://10.0.0.10:6443' };
     const config = new KubeConfig();

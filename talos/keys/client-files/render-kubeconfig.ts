@@ -9,13 +9,13 @@ export interface AdminKubeconfigRequest {
   readonly cluster: string;
   /** URL of the Kubernetes API. */
   readonly endpoint: string;
-  /** Of the client certificate; one year when left out, as in Talos' `cluster.adminKubeconfig`. */
+  /** Lifetime of the client certificate. Defaults to one year, like `cluster.adminKubeconfig` in Talos. */
   readonly hours?: number;
 }
 
 /**
- * A new admin kubeconfig, made without asking a machine: the same certificate, names and places as in the one that a
- * control plane makes. It is good for as long as its certificate is, whatever happens to the secrets.
+ * Generates an admin kubeconfig offline, with the same certificate attributes, names and layout as one from a control
+ * plane. It works until its certificate expires, even if the secrets are lost.
  */
 export async function createAdminKubeconfig(
   secrets: Pick<TalosSecrets, 'kubernetesCa'>,

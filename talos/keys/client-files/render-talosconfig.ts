@@ -3,14 +3,14 @@ import { encodePem } from '../certificates/pem-base64.ts';
 import type { TalosKeys } from '../talos-keys.ts';
 
 export interface TalosconfigRequest {
-  /** Names the context. */
+  /** Used as the context name. */
   readonly cluster: string;
-  /** Control planes by their own addresses, never the shared one: that is up only while etcd is. */
+  /** Control plane addresses. Never use the VIP, which is up only while etcd is. */
   readonly endpoints: readonly string[];
   readonly keys: TalosKeys;
 }
 
-/** One cluster as the file of talosctl has it. */
+/** Builds the talosconfig context of one cluster. */
 export const talosconfigContext = ({ endpoints, keys }: TalosconfigRequest) => ({
   endpoints: [...endpoints],
   ca: encodePem(keys.ca),
@@ -18,7 +18,7 @@ export const talosconfigContext = ({ endpoints, keys }: TalosconfigRequest) => (
   key: encodePem(keys.key),
 });
 
-/** The file that talosctl reads, with one context named after the cluster. */
+/** Renders a talosconfig with one context, named after the cluster. */
 export const renderTalosconfig = (request: TalosconfigRequest): string =>
   stringify(
     { context: request.cluster, contexts: { [request.cluster]: talosconfigContext(request) } },

@@ -20,7 +20,7 @@ describe('checkSecrets', () => {
       expect.objectContaining({ code: 'talos/authority-unusable', message: expect.stringMatching(message) as string }),
     );
 
-  it('takes secrets whose keys and certificates belong together, until an authority expires', () => {
+  it('accepts matching keys and certificates until a CA expires', () => {
     expect(() => checkSecrets(secrets, clock)).not.toThrow();
     expect(() => checkSecrets(secrets, after(9))).not.toThrow();
     expect(() => checkSecrets(secrets, after(10))).toThrow(
@@ -28,21 +28,21 @@ describe('checkSecrets', () => {
     );
   });
 
-  it('refuses the authority of another cluster under our key, whichever of the four it is', () => {
+  it('rejects a certificate from another cluster for each of the four CAs', () => {
     for (const name of ['osCa', 'kubernetesCa', 'etcdCa', 'aggregatorCa'] as const) {
-      refused({ [name]: { crt: other[name].crt, key: secrets[name].key } }, /do not belong together/);
+      refused({ [name]: { crt: other[name].crt, key: secrets[name].key } }, /does not match/);
     }
-    refused({ osCa: { crt: secrets.osCa.crt, key: secrets.etcdCa.key } }, /Talos API .*do not belong together/);
+    refused({ osCa: { crt: secrets.osCa.crt, key: secrets.etcdCa.key } }, /Talos API .*does not match/);
   });
 
-  it('refuses what cannot be read, and a certificate that may not sign', async () => {
-    refused({ osCa: { ...secrets.osCa, crt: 'CANARY' } }, /certificate cannot be read/);
-    refused({ etcdCa: { ...secrets.etcdCa, key: 'CANARY' } }, /etcd .*key cannot be read/);
-    refused({ serviceAccountKey: 'CANARY' }, /service accounts .*key cannot be read/);
+  it('rejects unparsable input and a certificate that is not a CA', async () => {
+    refused({ osCa: { ...secrets.osCa, crt: 'CANARY' } }, /certificate cannot be parsed/);
+    refused({ etcdCa: { ...secrets.etcdCa, key: 'CANARY' } }, /etcd .*key cannot be parsed/);
+    refused({ serviceAccountKey: 'CANARY' }, /service accounts .*key cannot be parsed/);
     const leaf = await createLeaf(
       { authority: secrets.osCa, usage: 'client', hours: 1 },
       { clock, random: trueRandom },
     );
-    refused({ osCa: leaf }, /not that of an authority/);
+    refused({ osCa: leaf }, /not a CA certificate/);
   });
 });

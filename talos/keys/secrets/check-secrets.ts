@@ -5,7 +5,7 @@ import { authorityExpired, authorityUnusable } from '../certificates/pki-faults.
 import { opensslPem } from '../certificates/private-key.ts';
 import type { TalosSecrets } from './talos-secrets.ts';
 
-/** The authorities of a cluster, as an operator calls them. */
+/** Display names of the cluster's CAs. */
 export const authorities = {
   osCa: 'of the Talos API (certs.os)',
   kubernetesCa: 'of Kubernetes (certs.k8s)',
@@ -13,23 +13,23 @@ export const authorities = {
   aggregatorCa: 'of the API aggregator (certs.k8saggregator)',
 } as const;
 
-/** Their certificates alone, which are no secret. */
+/** Only the CA certificates, which are not secret. */
 export type AuthorityCertificates = Readonly<Record<keyof typeof authorities, Pick<CertificateAndKey, 'crt'>>>;
 
 /**
- * Whether new certificates could be made with these secrets: each key belongs to its certificate, which is that of an
- * authority and still good. Faults `talos/authority-unusable` and `talos/authority-expired`.
+ * Checks that these secrets can issue certificates: each key matches its certificate, which is an unexpired CA. Throws
+ * `talos/authority-unusable` and `talos/authority-expired`.
  */
 export function checkSecrets(secrets: TalosSecrets, clock: Pick<Clock, 'now'>): void {
   for (const [name, authority] of Object.entries(authorities)) {
     const { crt, key } = secrets[name as keyof typeof authorities];
     const refuse = (why: string) => authorityUnusable({ authority, why });
     const certificate = readCertificate(crt);
-    if (certificate === undefined) throw refuse('its certificate cannot be read');
-    if (!certificate.ca) throw refuse('its certificate is not that of an authority');
+    if (certificate === undefined) throw refuse('its certificate cannot be parsed');
+    if (!certificate.ca) throw refuse('its certificate is not a CA certificate');
     const fits = keyFits(certificate, key);
-    if (fits === undefined) throw refuse('its key cannot be read');
-    if (!fits) throw refuse('its key and its certificate do not belong together');
+    if (fits === undefined) throw refuse('its key cannot be parsed');
+    if (!fits) throw refuse('its key does not match its certificate');
     if (certificate.validToDate <= clock.now()) throw authorityExpired({ authority, since: certificate.validTo });
   }
   try {
@@ -37,7 +37,7 @@ export function checkSecrets(secrets: TalosSecrets, clock: Pick<Clock, 'now'>): 
   } catch {
     throw authorityUnusable({
       authority: 'of service accounts (certs.k8sserviceaccount)',
-      why: 'its key cannot be read',
+      why: 'its key cannot be parsed',
     });
   }
 }
@@ -50,7 +50,10 @@ export function readCertificate(pem: string): X509Certificate | undefined {
   }
 }
 
-/** `undefined` when the key cannot be read. What OpenSSL says is left out: nobody promises that it quotes nothing. */
+/**
+ * Whether the key matches the certificate, or `undefined` if it cannot be parsed. The OpenSSL error is dropped, because
+ * it might quote the key.
+ */
 export function keyFits(certificate: X509Certificate, key: string): boolean | undefined {
   try {
     return certificate.checkPrivateKey(createPrivateKey(opensslPem(key)));

@@ -7,7 +7,7 @@ import { opensslPem } from '../certificates/private-key.ts';
 import { createSecrets } from './create-secrets.ts';
 import type { TalosSecrets } from './talos-secrets.ts';
 
-/** Searching primes for RSA 4096 may take long on a busy machine. */
+/** Generating an RSA 4096 key can be slow on a busy machine. */
 const patience = 60_000;
 
 describe('createSecrets', () => {
@@ -16,7 +16,7 @@ describe('createSecrets', () => {
     secrets = await createSecrets({ clock: new VirtualClock(), random: trueRandom });
   }, patience);
 
-  it('makes ids, secrets and tokens in the forms that Talos reads', () => {
+  it('generates IDs, secrets and tokens in the formats that Talos expects', () => {
     const base64Of32Bytes = /^[A-Za-z0-9+/]{43}=$/;
     expect(secrets.clusterId).toMatch(/^[A-Za-z0-9_-]{43}=$/);
     expect(secrets.clusterSecret).toMatch(base64Of32Bytes);
@@ -27,7 +27,7 @@ describe('createSecrets', () => {
     expect(new Set([...values, secrets.trustdToken]).size).toBe(4);
   });
 
-  it('makes each authority of the kind and the name that Talos gives it', () => {
+  it('generates each CA with the algorithm and subject that Talos uses', () => {
     const facts = ({ crt, key }: { crt: string; key: string }) => {
       const certificate = new X509Certificate(crt);
       const fits = certificate.publicKey.equals(createPublicKey(createPrivateKey(opensslPem(key))));
@@ -39,13 +39,13 @@ describe('createSecrets', () => {
     expect(facts(secrets.aggregatorCa)).toEqual(['', 'ec', true]);
   });
 
-  it('makes an RSA key of 4096 bits for service accounts', () => {
+  it('generates a 4096-bit RSA key for service accounts', () => {
     expect(secrets.serviceAccountKey).toMatch(/^-----BEGIN RSA PRIVATE KEY-----\n/);
     expect(createPrivateKey(secrets.serviceAccountKey).asymmetricKeyDetails?.modulusLength).toBe(4096);
   });
 
   it(
-    'skips the random bytes that would favour some characters of a token',
+    'discards random bytes that would bias a token',
     async () => {
       let at = 0;
       const random: Random = {

@@ -4,8 +4,8 @@ import { createKeyPair, encodePrivateKey } from '../certificates/private-key.ts'
 import type { TalosSecrets } from './talos-secrets.ts';
 
 /**
- * New secrets for a cluster, with the algorithms, subjects and lifetimes of Talos' own generator since 1.7
- * (pkg/machinery/config/generate/secrets). Takes seconds: one of the keys is RSA 4096.
+ * Generates cluster secrets with the algorithms, subjects and lifetimes that Talos has used since 1.7
+ * (pkg/machinery/config/generate/secrets). Takes seconds, because one key is RSA 4096.
  */
 export async function createSecrets(ports: { clock: Clock; random: Random }): Promise<TalosSecrets> {
   const { random } = ports;
@@ -18,7 +18,7 @@ export async function createSecrets(ports: { clock: Clock; random: Random }): Pr
   ]);
   const key32 = (encoding: 'base64' | 'base64url') => Buffer.from(random.bytes(32)).toString(encoding);
   return {
-    // Go's URL encoding keeps the padding that Node's leaves out.
+    // Go's base64url keeps the padding, which Node omits.
     clusterId: `${key32('base64url')}=`,
     clusterSecret: key32('base64'),
     bootstrapToken: createToken(random),
@@ -37,18 +37,18 @@ const forms = {
   osCa: { kind: 'ed25519', organization: 'talos' },
 } as const;
 
-/** A new authority of Talos or of Kubernetes, as a new cluster gets it. */
+/** Creates a Talos or Kubernetes CA with the same parameters as for a new cluster. */
 export const createAuthorityOf = (name: keyof typeof forms, ports: { clock: Clock; random: Random }) =>
   createAuthority(forms[name], ports);
 
 const tokenCharacters = '0123456789abcdefghijklmnopqrstuvwxyz';
 
-/** `[a-z0-9]{6}.[a-z0-9]{16}`, each character equally likely. */
+/** Generates `[a-z0-9]{6}.[a-z0-9]{16}` with uniformly distributed characters. */
 function createToken(random: Random): string {
   const letters: string[] = [];
   while (letters.length < 22) {
     for (const byte of random.bytes(22)) {
-      // 252 is the largest multiple of 36 in a byte: what lies above would favour the first characters.
+      // 252 is the largest multiple of 36 that fits in a byte; higher values would cause modulo bias.
       if (byte < 252) letters.push(tokenCharacters.charAt(byte % 36));
     }
   }

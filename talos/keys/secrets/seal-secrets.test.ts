@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createSealIdentity, openSecrets, sealSecrets } from './seal-secrets.ts';
 
-describe('sealed secrets', () => {
-  it('open with the identity that they were sealed with, and are armored text', async () => {
+describe('encrypted secrets', () => {
+  it('are armored and decrypt with the same identity', async () => {
     const identity = await createSealIdentity();
     const sealed = await sealSecrets('cluster: {}\n', identity);
     expect(sealed).toMatch(/^-----BEGIN AGE ENCRYPTED FILE-----\n/);
@@ -10,14 +10,14 @@ describe('sealed secrets', () => {
     expect(await openSecrets(sealed, identity)).toBe('cluster: {}\n');
   });
 
-  it('open with a key file that holds their identity among others', async () => {
+  it('decrypt with a key file that contains several identities', async () => {
     const [one, two, three] = await Promise.all([createSealIdentity(), createSealIdentity(), createSealIdentity()]);
     const keyFile = `# created: 2026-01-01T00:00:00Z\n${one}\r\n\n# public key: age1\n${two}\n`;
     expect(await openSecrets(await sealSecrets('text', two), keyFile)).toBe('text');
     await expect(openSecrets(await sealSecrets('text', three), keyFile)).rejects.toThrow();
   });
 
-  it('do not open with another identity, with none, or when they were changed', async () => {
+  it('fail to decrypt with a wrong or invalid identity, or after tampering', async () => {
     const identity = await createSealIdentity();
     const sealed = await sealSecrets('text', identity);
     const other = await createSealIdentity();

@@ -3,12 +3,12 @@ import { defineFault, Fault } from '../../../core/fault.ts';
 
 const locked = defineFault('talos/secrets-locked', {
   kind: 'operator',
-  title: () => 'The sealed secrets do not open with this age identity, or were damaged',
+  title: () => 'Cannot decrypt the secrets: the age identity is wrong or the data is corrupt',
   state: () => 'Nothing was changed.',
-  remedy: () => 'Use the identity that they were sealed with, or restore both from a backup.',
+  remedy: () => 'Use the age identity that they were encrypted with, or restore both from a backup.',
 });
 
-/** A new age identity: `AGE-SECRET-KEY-…`. Whoever has it can open what is sealed to it. */
+/** Generates an age identity (`AGE-SECRET-KEY-…`), the private key that decrypts the secrets. */
 export const createSealIdentity = (): Promise<string> => generateIdentity();
 
 /** Encrypts a text to the identity's own recipient, as armored age (age-encryption.org/v1). */
@@ -16,7 +16,7 @@ export async function sealSecrets(text: string, identity: string): Promise<strin
   return armor.encode(await (await encrypterTo(identity)).encrypt(text));
 }
 
-/** The same for what is too big for the memory, as binary age. A fault of `content` goes through. */
+/** Like `sealSecrets`, but streams binary age, for data too large for memory. Faults from `content` propagate. */
 export async function* sealStream(
   content: AsyncIterable<Uint8Array>,
   identity: string,
@@ -31,21 +31,21 @@ async function encrypterTo(identity: string): Promise<Encrypter> {
 }
 
 /**
- * Opens it with whichever identity fits: `identities` is one of them, or the text of a key file as age-keygen and SOPS
- * have it, with comments. Fault `talos/secrets-locked` when none fits or the text was changed.
+ * Decrypts armored age. `identities` is a single identity or the text of a key file, with comments, as age-keygen and
+ * SOPS use. Throws `talos/secrets-locked` if no identity matches or the text was modified.
  */
 export async function openSecrets(sealed: string, identities: string): Promise<string> {
   try {
-    // As a stream: to give a whole text the library loads Node's HTTP client.
+    // Decrypted as a stream, because returning a string makes the library load Node's HTTP client.
     const opened = await decrypterWith(identities).decrypt(ReadableStream.from([armor.decode(sealed)]));
     return Buffer.concat(await Array.fromAsync(opened)).toString();
   } catch {
-    // The cause is left out: nobody promises that it quotes nothing.
+    // The cause is dropped, because it might quote a secret.
     throw locked(undefined);
   }
 }
 
-/** Opens what `sealStream` has sealed. What came before the fault `talos/secrets-locked` is right, and not all of it. */
+/** Decrypts the output of `sealStream`. Data yielded before `talos/secrets-locked` is authentic but incomplete. */
 export async function* openStream(
   sealed: AsyncIterable<Uint8Array>,
   identities: string,

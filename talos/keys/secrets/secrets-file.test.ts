@@ -14,11 +14,11 @@ const faultOf = (text: string): Fault => {
 };
 
 describe('the secrets file', () => {
-  it('reads back what it wrote', () => {
+  it('round-trips', () => {
     expect(parseSecretsFile(renderSecretsFile(fakeSecrets))).toEqual(fakeSecrets);
   });
 
-  it('has the keys of talosctl, all in lower case, and PEM in base64', () => {
+  it('uses the lowercase keys and base64-encoded PEM of talosctl', () => {
     const file = parse(renderSecretsFile(fakeSecrets)) as Record<string, Record<string, unknown>>;
     expect(Object.keys(file)).toEqual(['cluster', 'secrets', 'trustdinfo', 'certs']);
     expect(Object.keys(file['secrets'] ?? {})).toEqual(['bootstraptoken', 'secretboxencryptionsecret']);
@@ -29,7 +29,7 @@ describe('the secrets file', () => {
     });
   });
 
-  it('reads and writes secrets of clusters that are older than secretbox', () => {
+  it('round-trips the secrets of clusters that predate secretbox', () => {
     const { secretboxEncryptionSecret: _, ...rest } = fakeSecrets;
     const old = { ...rest, aescbcEncryptionSecret: 'aescbc-secret=' };
     expect(renderSecretsFile(old)).toContain('    aescbcencryptionsecret: aescbc-secret=\n');
@@ -37,21 +37,21 @@ describe('the secrets file', () => {
     expect(parseSecretsFile(renderSecretsFile(old))).toEqual(old);
   });
 
-  it('takes what looks like a number for the text that it is, and base64 in several lines', () => {
+  it('reads number-like values as strings, and accepts multi-line base64', () => {
     const text = renderSecretsFile({ ...fakeSecrets, trustdToken: '123456.1234567890123456' })
       .replace('"123456.1234567890123456"', '123456.1234567890123456')
       .replace(/ crt: (.{8})(.*)/, ' crt: |\n            $1\n            $2');
     expect(parseSecretsFile(text)).toEqual({ ...fakeSecrets, trustdToken: '123456.1234567890123456' });
   });
 
-  it('refuses both encryption secrets at once', () => {
+  it('rejects a file with both encryption secrets', () => {
     expect(
       faultOf(renderSecretsFile(fakeSecrets).replace('  secretbox', '  aescbcencryptionsecret: x\n    secretbox'))
         .message,
     ).toMatch(/exactly one/);
   });
 
-  it('says which key is wrong, and never what stands there', () => {
+  it('names the invalid key without quoting its value', () => {
     const text = renderSecretsFile(fakeSecrets).replace(fakeSecrets.bootstrapToken, 'TOP-SECRET');
     const fault = faultOf(text);
     expect(fault.code).toBe('talos/secrets-invalid');
@@ -59,7 +59,7 @@ describe('the secrets file', () => {
     expect(fault.message).not.toContain('TOP-SECRET');
   });
 
-  it('refuses what is no PEM, what has a part missing, and what is no YAML, without a word of it', () => {
+  it('rejects invalid PEM, missing fields and invalid YAML without quoting them', () => {
     const texts = [
       renderSecretsFile(fakeSecrets).replace(/crt: .*/, 'crt: aGVsbG8='),
       renderSecretsFile(fakeSecrets).replace(/ {4}secretboxencryptionsecret: .*\n/, ''),

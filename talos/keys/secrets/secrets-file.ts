@@ -8,19 +8,20 @@ import type { TalosSecrets } from './talos-secrets.ts';
 const invalid = defineFault<{ reasons: readonly string[] }>('talos/secrets-invalid', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ reasons }) => `The secrets cannot be read as a Talos secrets.yaml: ${reasons.join('; ')}`,
+  title: ({ reasons }) => `The secrets are not a valid Talos secrets.yaml: ${reasons.join('; ')}`,
   state: () => 'Nothing was changed.',
-  remedy: () => 'Restore the file from a backup. New secrets do not open a cluster that was made with the old ones.',
+  remedy: () =>
+    'Restore the file from a backup. New secrets cannot access a cluster that was created with the old ones.',
 });
 
 const text = z.string().min(1);
-/** Go's decoder passes over line breaks. */
+/** Go's base64 decoder ignores line breaks. */
 const pem = z
   .string()
   .transform((encoded) => encoded.replaceAll(/[\r\n]/g, ''))
   .pipe(z.base64())
   .transform(decodePem)
-  .refine((decoded) => decoded.startsWith('-----BEGIN '), { error: 'must be PEM in base64' });
+  .refine((decoded) => decoded.startsWith('-----BEGIN '), { error: 'must be base64-encoded PEM' });
 const certificateAndKey = z.object({ crt: pem, key: pem });
 const token = z.string().regex(/^[a-z0-9]{6}\.[a-z0-9]{16}$/, { error: 'must look like abcdef.0123456789abcdef' });
 
@@ -45,7 +46,7 @@ const secretsFile = z.object({
   }),
 });
 
-/** The secrets as `talosctl gen secrets` writes them: keys in lower case, PEM texts in base64. */
+/** Renders the secrets in the format of `talosctl gen secrets`: lowercase keys and base64-encoded PEM. */
 export function renderSecretsFile(secrets: TalosSecrets): string {
   const file: z.input<typeof secretsFile> = {
     cluster: { id: secrets.clusterId, secret: secrets.clusterSecret },
@@ -68,8 +69,8 @@ export function renderSecretsFile(secrets: TalosSecrets): string {
 }
 
 /**
- * Reads a `secrets.yaml` of any Talos, in which all that Talos itself demands has to be there. Fault
- * `talos/secrets-invalid`, which never quotes a value. Whether it is good for anything, checkSecrets says.
+ * Parses a `secrets.yaml` from any Talos version, requiring every field that Talos requires. Throws
+ * `talos/secrets-invalid`, which never quotes a value. Use `checkSecrets` to check that the keys are usable.
  */
 export function parseSecretsFile(yaml: string): TalosSecrets {
   const file = secretsFile.safeParse(readYamlTexts(yaml));

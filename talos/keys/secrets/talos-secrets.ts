@@ -1,24 +1,26 @@
 import type { CertificateAndKey } from '../certificates/certificate.ts';
 
-/** Everything that a cluster's machines must agree on and nobody else may know. Lives only in one sealed file. */
+/** The cluster's PKI and tokens, shared by its machines. Stored only in one encrypted file. */
 export interface TalosSecrets {
   /** URL-safe base64 of 32 bytes. */
   readonly clusterId: string;
   /** Base64 of 32 bytes. */
   readonly clusterSecret: string;
-  /** With this a kubelet asks for its first certificate: `[a-z0-9]{6}.[a-z0-9]{16}`. */
+  /** The token with which a kubelet requests its first certificate: `[a-z0-9]{6}.[a-z0-9]{16}`. */
   readonly bootstrapToken: string;
-  /** With this Kubernetes encrypts its Secrets in etcd; base64 of 32 bytes. Exactly one of the two is there. */
+  /** Encrypts Kubernetes Secrets in etcd; base64 of 32 bytes. Exactly one of the two encryption secrets is set. */
   readonly secretboxEncryptionSecret?: string;
-  /** The same for clusters that were made before Talos 1.3; what is in their etcd opens with nothing else. */
+  /** The equivalent for clusters created before Talos 1.3, whose etcd data cannot be decrypted without it. */
   readonly aescbcEncryptionSecret?: string;
-  /** With this a worker asks a control plane for its Talos certificate; same form as the bootstrap token. */
+  /**
+   * The token with which a worker requests its Talos certificate from a control plane. Same format as `bootstrapToken`.
+   */
   readonly trustdToken: string;
   readonly etcdCa: CertificateAndKey;
   readonly kubernetesCa: CertificateAndKey;
   readonly aggregatorCa: CertificateAndKey;
-  /** Signs the tokens of service accounts; PEM. */
+  /** Signs service account tokens; PEM. */
   readonly serviceAccountKey: string;
-  /** The authority of the Talos API: whoever holds its key is admin of every machine. */
+  /** The Talos API CA. Its key grants admin access to every machine. */
   readonly osCa: CertificateAndKey;
 }
