@@ -7,41 +7,41 @@ import { SharedAlarm } from './shared-alarm.ts';
 /** Waits well past three 5 ms deadlines. */
 const threeDeadlinesLater = () => once(AbortSignal.timeout(200), 'abort');
 
-const channel = { alarm: new SharedAlarm(), closing: new AbortController().signal };
+const channel = { timer: new SharedAlarm(), closing: new AbortController().signal };
 
-function start(patience: Patience, signal?: AbortSignal) {
+function start(mode: Patience, signal?: AbortSignal) {
   const cancelled: string[] = [];
-  const end = new CallEnd({ deadline: millis(5), ...(signal === undefined ? {} : { signal }) }, patience, channel);
-  end.cancels({ cancel: () => cancelled.push('cancelled') });
+  const end = new CallEnd({ deadline: millis(5), ...(signal === undefined ? {} : { signal }) }, mode, channel);
+  end.attach({ cancel: () => cancelled.push('cancelled') });
   return { end, cancelled };
 }
 
 describe('CallEnd', () => {
-  it.each(['answer', 'silence', 'first'] as const)('cancels a call that gets no response (%s)', async (patience) => {
-    const { end, cancelled } = start(patience);
+  it.each(['answer', 'silence', 'first'] as const)('cancels a call that gets no response (%s)', async (mode) => {
+    const { end, cancelled } = start(mode);
     await threeDeadlinesLater();
     expect([end.ended, cancelled]).toEqual(['deadline', ['cancelled']]);
   });
 
   it('lets an endless stream stay idle after its first message', async () => {
     const { end, cancelled } = start('first');
-    end.hears();
-    end.waits();
+    end.pauseIdleTimeout();
+    end.resumeIdleTimeout();
     await threeDeadlinesLater();
     expect([end.ended, cancelled]).toEqual([undefined, []]);
   });
 
   it('cancels a stream that stalls after a message', async () => {
     const { end, cancelled } = start('silence');
-    end.hears();
-    end.waits();
+    end.pauseIdleTimeout();
+    end.resumeIdleTimeout();
     await threeDeadlinesLater();
     expect([end.ended, cancelled]).toEqual(['deadline', ['cancelled']]);
   });
 
   it('does not count time that the caller spends on a message', async () => {
     const { end, cancelled } = start('silence');
-    end.hears();
+    end.pauseIdleTimeout();
     await threeDeadlinesLater();
     expect([end.ended, cancelled]).toEqual([undefined, []]);
     end.close();
@@ -49,13 +49,13 @@ describe('CallEnd', () => {
 
   it('allows a full deadline after the caller resumes waiting', () => {
     const rings: (() => void)[] = [];
-    const alarm = { ringAfter: (_: number, ring: () => void) => (rings.push(ring), () => undefined) };
-    const end = new CallEnd({}, 'silence', { ...channel, alarm });
-    end.cancels({ cancel: () => undefined });
-    end.hears();
+    const timer = { schedule: (_: number, callback: () => void) => (rings.push(callback), () => undefined) };
+    const end = new CallEnd({}, 'silence', { ...channel, timer });
+    end.attach({ cancel: () => undefined });
+    end.pauseIdleTimeout();
     rings.shift()?.();
     // The caller resumes waiting during the second deadline period.
-    end.waits();
+    end.resumeIdleTimeout();
     rings.shift()?.();
     expect([end.ended, rings.length]).toEqual([undefined, 1]);
     rings.shift()?.();

@@ -29,10 +29,10 @@ const telling = seconds(5);
 
 /** Cancels a call when the caller aborts, the channel closes or the deadline passes, and records the cause. */
 export class CallEnd {
-  readonly #alarm: Pick<SharedAlarm, 'ringAfter'>;
+  readonly #timer: Pick<SharedAlarm, 'schedule'>;
   /** The caller's signal and the channel's close signal. */
   readonly #signals: readonly AbortSignal[];
-  readonly #patience: Patience;
+  readonly #mode: Patience;
   readonly #deadline: Millis;
   #cancel: (() => void) | undefined;
   #disarm: () => void = () => undefined;
@@ -42,13 +42,13 @@ export class CallEnd {
 
   constructor(
     { signal, deadline }: CallOptions,
-    patience: Patience,
-    { alarm, closing }: { readonly alarm: Pick<SharedAlarm, 'ringAfter'>; readonly closing: AbortSignal },
+    mode: Patience,
+    { timer, closing }: { readonly timer: Pick<SharedAlarm, 'schedule'>; readonly closing: AbortSignal },
   ) {
-    this.#alarm = alarm;
+    this.#timer = timer;
     this.#signals = signal === undefined ? [closing] : [signal, closing];
-    this.#patience = patience;
-    this.#deadline = deadline ?? patienceOf[patience];
+    this.#mode = mode;
+    this.#deadline = deadline ?? patienceOf[mode];
     for (const one of this.#signals) one.addEventListener('abort', this.#onAbort, { once: true });
     this.#arm();
   }
@@ -59,24 +59,24 @@ export class CallEnd {
   }
 
   /** Whether the deadline is long enough for a timeout to indicate a dead connection. */
-  get isPatient(): boolean {
+  get isConclusive(): boolean {
     return this.#deadline >= telling;
   }
 
   /** Registers the call to cancel, replacing any earlier one. */
-  cancels(call: { cancel(): void }): void {
+  attach(call: { cancel(): void }): void {
     this.#cancel = () => call.cancel();
     if (this.ended !== undefined) call.cancel();
   }
 
   /** Pauses the idle timeout while the caller handles a message. */
-  hears(): void {
+  pauseIdleTimeout(): void {
     this.#turns += 1;
     this.#isWaiting = false;
   }
 
   /** Resumes the idle timeout, with at least a full deadline. */
-  waits(): void {
+  resumeIdleTimeout(): void {
     this.#turns += 1;
     this.#isWaiting = true;
   }
@@ -94,9 +94,9 @@ export class CallEnd {
   #arm(): void {
     const before = this.#turns;
     // gRPC deadlines use the wall clock, which may jump. A real socket needs a monotonic, real-time timer.
-    this.#disarm = this.#alarm.ringAfter(this.#deadline, () => {
-      if (this.#patience === 'first' && this.#turns > 0) return;
-      if (this.#patience === 'silence' && (this.#turns > before || !this.#isWaiting)) {
+    this.#disarm = this.#timer.schedule(this.#deadline, () => {
+      if (this.#mode === 'first' && this.#turns > 0) return;
+      if (this.#mode === 'silence' && (this.#turns > before || !this.#isWaiting)) {
         if (this.#cancel !== undefined) this.#arm();
         return;
       }

@@ -10,7 +10,7 @@ const cancelled = Object.assign(new Error('cancelled'), { code: status.CANCELLED
 /** A fake connection whose deadlines the test triggers. The server accepts requests until its buffer is full. */
 function connection({ hasRoom }: { readonly hasRoom: boolean }) {
   const rings: (() => void)[] = [];
-  const alarm = { ringAfter: (_: number, ring: () => void) => (rings.push(ring), () => undefined) };
+  const timer = { schedule: (_: number, callback: () => void) => (rings.push(callback), () => undefined) };
   const client = {
     makeUnaryRequest: (...about: unknown[]) => {
       const answer = about.at(-1) as (error: unknown) => void;
@@ -28,13 +28,13 @@ function connection({ hasRoom }: { readonly hasRoom: boolean }) {
   } as unknown as Client;
   const at = '10.0.0.11:50000';
   const brokenOff: string[] = [];
-  const connection = { bytesRead: 100, breakOff: () => brokenOff.push('connection') };
+  const connection = { bytesRead: 100, destroySocket: () => brokenOff.push('connection') };
   const hear = (bytes: number) => {
     connection.bytesRead += bytes;
   };
   const passDeadline = () => rings.shift()?.();
   return {
-    channel: new GrpcChannel({ at, lines: [{ client, at, connection }], alarm }),
+    channel: new GrpcChannel({ at, lines: [{ client, at, connection }], timer }),
     passDeadline,
     brokenOff,
     hear,

@@ -49,7 +49,7 @@ export function callUnary<Input extends DescMessage, Output extends DescMessage>
         else if (response !== undefined) answer.resolve(response);
       },
     );
-    end.cancels(call);
+    end.attach(call);
     return answer.promise;
   });
 }
@@ -95,7 +95,7 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
           else if (response !== undefined) answer.resolve(response);
         },
       );
-      end.cancels(call);
+      end.attach(call);
       // A response that arrives before everything is sent is a refusal, so the rest is dropped.
       let isAnswered = false;
       const settled = answer.promise.finally(() => {
@@ -104,16 +104,16 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
       settled.catch(() => undefined);
       const send = async () => {
         // Time spent waiting for the next request does not count toward the idle timeout.
-        end.hears();
+        end.pauseIdleTimeout();
         for await (const request of requests) {
           isTaken = true;
           if (isAnswered) return;
-          end.waits();
+          end.resumeIdleTimeout();
           const hasRoom = call.write(create(method.input, request));
           if (!hasRoom) await Promise.race([new Promise((resolve) => call.once('drain', resolve)), settled]);
-          end.hears();
+          end.pauseIdleTimeout();
         }
-        end.waits();
+        end.resumeIdleTimeout();
         call.end();
       };
       const sending = send().catch((thrown: unknown) => {
@@ -152,17 +152,17 @@ async function overLines<Answer extends object>(
   mayRepeat: () => boolean = () => true,
 ): Promise<Answer> {
   try {
-    for (let left = channel.width; ; left -= 1) {
+    for (let left = channel.endpointCount; ; left -= 1) {
       refuseClosed(channel, context);
       const { line } = channel;
-      const heard = line.connection.bytesRead;
+      const bytesReadBefore = line.connection.bytesRead;
       try {
         const answer = await makeCall(line);
         const error = envelopeError(answer);
         if (error !== undefined) throw faultOfGrpc(error, context);
         return answer;
       } catch (thrown) {
-        const again = onFailure(thrown, { channel, line, end, heard });
+        const again = onFailure(thrown, { channel, line, end, bytesReadBefore });
         if (left <= 1 || again === 'stop' || !mayRepeat()) throw faultOfCall(thrown, end, context);
       }
     }
@@ -177,36 +177,41 @@ export function refuseClosed({ closing }: GrpcChannel, { at, call }: FaultContex
 }
 
 /**
- * Handles a failed call and decides whether it may be retried on the next endpoint. `heard` is the connection's byte
- * count when the wait began. If nothing has arrived since, the peer is presumed dead and the connection is destroyed,
- * which also fails its streams. TCP keepalive would not notice: the kernel sends no probes while it retransmits
- * unacknowledged data, which lasts about 15 minutes. If something did arrive, the peer may have died right afterwards,
- * so it is probed once more.
+ * Handles a failed call and decides whether it may be retried on the next endpoint. `bytesReadBefore` is the
+ * connection's byte count when the wait began. If nothing has arrived since, the peer is presumed dead and the
+ * connection is destroyed, which also fails its streams. TCP keepalive would not notice: the kernel sends no probes
+ * while it retransmits unacknowledged data, which lasts about 15 minutes. If something did arrive, the peer may have
+ * died right afterwards, so it is probed once more.
  */
 export function onFailure(
   thrown: unknown,
-  { channel, line, end, heard }: { channel: GrpcChannel; line: GrpcLine; end: CallEnd; heard: number },
+  {
+    channel,
+    line,
+    end,
+    bytesReadBefore,
+  }: { channel: GrpcChannel; line: GrpcLine; end: CallEnd; bytesReadBefore: number },
 ): 'next' | 'stop' {
   const isLost = isServiceError(thrown) && neverLeft(thrown);
-  if (isLost || end.ended === 'deadline') channel.turnFrom(line);
-  if (end.ended === 'deadline' && end.isPatient) {
-    if (line.connection.bytesRead === heard) line.connection.breakOff();
+  if (isLost || end.ended === 'deadline') channel.failOverFrom(line);
+  if (end.ended === 'deadline' && end.isConclusive) {
+    if (line.connection.bytesRead === bytesReadBefore) line.connection.destroySocket();
     else askForSign(line, channel);
   }
   return isLost && end.ended === undefined ? 'next' : 'stop';
 }
 
 /** Sends a Version request, which every Talos answers, and destroys the connection if nothing arrives in time. */
-function askForSign({ client, connection }: GrpcLine, { alarm, closing }: GrpcChannel): void {
+function askForSign({ client, connection }: GrpcLine, { timer, closing }: GrpcChannel): void {
   if (closing.aborted) return;
-  const heard = connection.bytesRead;
+  const bytesReadBefore = connection.bytesRead;
   const { version } = MachineService.method;
   const { path, requestSerialize, responseDeserialize } = grpcMethod(version);
   const question = create(version.input);
   const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, question, () => forget());
-  const forget = alarm.ringAfter(signWithin, () => {
+  const forget = timer.schedule(signWithin, () => {
     call.cancel();
-    if (connection.bytesRead === heard) connection.breakOff();
+    if (connection.bytesRead === bytesReadBefore) connection.destroySocket();
   });
 }
 

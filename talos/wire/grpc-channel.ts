@@ -14,7 +14,7 @@ export interface LineConnection {
   /** Bytes received so far; 0 before it connects. */
   readonly bytesRead: number;
   /** Destroys the socket, which fails every call on it. The next call reconnects. */
-  breakOff(): void;
+  destroySocket(): void;
 }
 
 /** A channel to one machine, either direct or through control planes that proxy the calls. */
@@ -24,7 +24,7 @@ export class GrpcChannel {
   /** The node that the endpoint proxies to. Absent for a direct connection. */
   readonly node: string | undefined;
   /** Timer for call deadlines. */
-  readonly alarm: Pick<SharedAlarm, 'ringAfter'>;
+  readonly timer: Pick<SharedAlarm, 'schedule'>;
   readonly #closing = new AbortController();
   readonly #lines: readonly [GrpcLine, ...GrpcLine[]];
   #current = 0;
@@ -33,16 +33,16 @@ export class GrpcChannel {
     at: string;
     node?: string;
     lines: readonly [GrpcLine, ...GrpcLine[]];
-    alarm?: Pick<SharedAlarm, 'ringAfter'>;
+    timer?: Pick<SharedAlarm, 'schedule'>;
   }) {
-    this.alarm = way.alarm ?? new SharedAlarm();
+    this.timer = way.timer ?? new SharedAlarm();
     this.at = way.at;
     this.node = way.node;
     this.#lines = way.lines;
   }
 
   /** Number of endpoints. */
-  get width(): number {
+  get endpointCount(): number {
     return this.#lines.length;
   }
 
@@ -51,7 +51,7 @@ export class GrpcChannel {
   }
 
   /** Switches to the next endpoint, unless another call has already switched away from this one. */
-  turnFrom(line: GrpcLine): void {
+  failOverFrom(line: GrpcLine): void {
     if (this.line === line) this.#current = (this.#current + 1) % this.#lines.length;
   }
 

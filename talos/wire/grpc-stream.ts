@@ -38,28 +38,28 @@ export async function* openServerStream<Input extends DescMessage, Output extend
   const context = contextOf(channel, method, options);
   let isBegun = false;
   try {
-    for (let left = channel.width; ; left -= 1) {
+    for (let left = channel.endpointCount; ; left -= 1) {
       refuseClosed(channel, context);
       const { line } = channel;
-      let heard = line.connection.bytesRead;
+      let bytesReadBefore = line.connection.bytesRead;
       const sent = create(method.input, request);
       const call = line.client.makeServerStreamRequest(path, requestSerialize, deserialize, sent, routeOf(channel));
       // After the loop exits, the cancellation error would otherwise be unhandled.
       call.on('error', () => undefined);
-      end.cancels(call);
+      end.attach(call);
       try {
         for await (const message of call as AsyncIterable<MessageShape<Output>>) {
           isBegun = true;
-          end.hears();
+          end.pauseIdleTimeout();
           const error = envelopeError(message);
           if (error !== undefined) throw faultOfGrpc(error, context);
           yield message;
-          heard = line.connection.bytesRead;
-          end.waits();
+          bytesReadBefore = line.connection.bytesRead;
+          end.resumeIdleTimeout();
         }
         return;
       } catch (thrown) {
-        const again = onFailure(thrown, { channel, line, end, heard });
+        const again = onFailure(thrown, { channel, line, end, bytesReadBefore });
         if (isBegun || left <= 1 || again === 'stop') throw faultOfCall(thrown, end, context);
       } finally {
         call.cancel();

@@ -26,7 +26,7 @@ export class KeepAliveCredentials extends ChannelCredentials implements LineConn
     return this.#socket?.bytesRead ?? 0;
   }
 
-  breakOff(): void {
+  destroySocket(): void {
     this.#socket?.destroy();
   }
 

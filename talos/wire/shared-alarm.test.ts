@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
 import { SharedAlarm } from './shared-alarm.ts';
 
-const alarm = new SharedAlarm();
-const ringOf = (span: number) => new Promise<void>((resolve) => void alarm.ringAfter(millis(span), resolve));
+const timer = new SharedAlarm();
+const ringOf = (span: number) => new Promise<void>((resolve) => void timer.schedule(millis(span), resolve));
 
 describe('SharedAlarm', () => {
   it('fires every callback, including one added later, and never early', async () => {
@@ -19,8 +19,8 @@ describe('SharedAlarm', () => {
 
   it('skips cancelled callbacks and works again after becoming idle', async () => {
     const rung: string[] = [];
-    alarm.ringAfter(millis(5), () => rung.push('taken back'))();
-    alarm.ringAfter(millis(5), () => rung.push('stayed'));
+    timer.schedule(millis(5), () => rung.push('taken back'))();
+    timer.schedule(millis(5), () => rung.push('stayed'));
     await ringOf(5);
     await ringOf(5);
     expect(rung).toEqual(['stayed']);

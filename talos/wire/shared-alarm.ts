@@ -14,11 +14,11 @@ interface Waiting {
 export class SharedAlarm {
   readonly #waitingFor = new Map<Millis, Waiting>();
 
-  /** Calls `ring` once after `span` of real time, at most 25% late. The returned function cancels it. */
-  ringAfter(span: Millis, ring: () => void): () => void {
+  /** Runs `callback` once after `span` of real time, at most 25% late. The returned function cancels it. */
+  schedule(span: Millis, callback: () => void): () => void {
     const part = (this.#waitingFor.get(span) ?? this.#begin(span)).parts[0];
-    part?.add(ring);
-    return () => part?.delete(ring);
+    part?.add(callback);
+    return () => part?.delete(callback);
   }
 
   #begin(span: Millis): Waiting {
@@ -35,7 +35,7 @@ export class SharedAlarm {
       waiting.parts.unshift(new Set());
       if (waiting.parts.every(({ size }) => size === 0)) this.#waitingFor.delete(span);
       else this.#tick(span, waiting);
-      for (const ring of due ?? []) ring();
+      for (const callback of due ?? []) callback();
     });
   }
 }
