@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { cordonForUpgrade } from './cordon.ts';
 import { drainNode } from './drain/drain-node.ts';
 import { emptyingGates } from './gates/workloads/emptying-gates.ts';
-import type { SettleUpgrade } from './wait-healthy.ts';
+import type { HealthDeps } from './wait-healthy.ts';
 
 /**
  * Nobody is sent to a machine, and its pods leave, once the others can take them. Where it is the only one they have nowhere to go: they end when it boots, and a
@@ -11,7 +11,7 @@ import type { SettleUpgrade } from './wait-healthy.ts';
  */
 export function emptyMachine(
   { name }: MachineSpec,
-  { spec, cluster: { kube } }: Pick<SettleUpgrade, 'spec' | 'cluster'>,
+  { spec, cluster: { kube } }: Pick<HealthDeps, 'spec' | 'cluster'>,
   after: readonly string[],
   beside: readonly string[] = [name],
 ): readonly Step[] {

@@ -12,15 +12,17 @@ import { fallbackKey, isEverConnected, readBootEntries, readVitals } from '../..
 /** A system that fails by itself does so soon after it came up. */
 const steadySpan: Millis = seconds(30);
 
-export interface SettleUpgrade {
-  readonly entry: MachineSpec;
-  readonly after: readonly string[];
+export interface HealthDeps {
   readonly spec: RackSpec;
   readonly find: FindMachine;
   readonly cluster: ClusterAccess;
   /** All control planes of the rack file. */
   readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   readonly clock: Pick<Clock, 'monotonic'>;
+}
+
+interface HealthWait {
+  readonly after: readonly string[];
   /** Half a minute when left out. */
   readonly steadyFor?: Millis;
 }
@@ -29,8 +31,11 @@ export interface SettleUpgrade {
  * The machine is back as a whole, and stays so for a while: Talos' own conditions, its services, no system kept to fall
  * back to, its member of etcd among healthy ones, its node Ready. Only then may the next machine go down.
  */
-export function settleUpgrade(options: SettleUpgrade): Step {
-  const { entry, after, spec, find, cluster, askEtcd, clock, steadyFor = steadySpan } = options;
+export function settleUpgrade(
+  entry: MachineSpec,
+  { spec, find, cluster, askEtcd, clock }: HealthDeps,
+  { after, steadyFor = steadySpan }: HealthWait,
+): Step {
   const { name, role } = entry;
   let steadySince: Millis | undefined;
   // A Talos before 1.13 never calls a machine without a gateway ready, and would keep its old system to fall back to for ever.

@@ -6,7 +6,7 @@ import type { Clock, Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
-import { clusterAccess } from '../../rack/access/cluster-access.ts';
+import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
 import { clusterClaim } from '../../rack/access/cluster-lock.ts';
 import { Glance } from '../../rack/access/read-cache.ts';
 import { type FindMachine, machineFinder } from '../../rack/machines/choosing/find-machine.ts';
@@ -17,8 +17,9 @@ import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
+import { noAllowances } from '../disruption/gates/allowances.ts';
 import { apiSurvivesGates } from '../disruption/gates/api-survives-gate.ts';
-import { type GoingDown, type GoingDownSite, goingDownGates } from '../disruption/gates/going-down-gates.ts';
+import { type GoingDown, type GoingDownDeps, goingDownGates } from '../disruption/gates/going-down-gates.ts';
 import { emptyingGates } from '../disruption/gates/workloads/emptying-gates.ts';
 import { failedUpgradeGate } from './talos/steps/failed-upgrade-gate.ts';
 import { machineWellGate } from './talos/steps/machine-well-gate.ts';
@@ -54,15 +55,16 @@ export async function checkUpgrade(
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
   const [late, over] = [new AbortController(), new AbortController()];
   void ports.clock.sleep(patience, over.signal).then(() => late.abort());
-  const site: GoingDownSite = {
-    ...{ spec, cluster, clock: ports.clock, offlineBecause: undefined, outageBecause: undefined },
+  const deps: CheckDeps = {
+    spec,
+    cluster,
+    find,
+    clock: ports.clock,
     askEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
     claim: clusterClaim({ kube: cluster.kube, clock: ports.clock, own: 'a check' }),
   };
   try {
-    const answers = await glance.during(() =>
-      Promise.all(machines.map((entry) => askOne(entry, { site, spec, find, talos: cluster.talos }, late.signal))),
-    );
+    const answers = await glance.during(() => Promise.all(machines.map((entry) => askOne(entry, deps, late.signal))));
     return gather(answers.flat());
   } finally {
     over.abort();
@@ -70,32 +72,29 @@ export async function checkUpgrade(
   }
 }
 
-async function askOne(
-  entry: MachineSpec,
-  {
-    site,
-    spec,
-    find,
-    talos,
-  }: { site: GoingDownSite; spec: RackSpec; find: FindMachine; talos: ReturnType<typeof clusterAccess>['talos'] },
-  signal: AbortSignal,
-): Promise<readonly Answered[]> {
+interface CheckDeps extends GoingDownDeps {
+  readonly spec: RackSpec;
+  readonly cluster: ClusterAccess;
+  readonly find: FindMachine;
+}
+
+async function askOne(entry: MachineSpec, deps: CheckDeps, signal: AbortSignal): Promise<readonly Answered[]> {
   const { name: machine } = entry;
+  const { kube, talos } = deps.cluster;
   let found: GoingDown;
   try {
-    const observation = await find(entry, signal);
+    const observation = await deps.find(entry, signal);
     const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
     found = { observation, entries, isWritten: false };
   } catch (thrown) {
     return [notAsked(machine, thrown)];
   }
-  const { kube } = site.cluster;
   const gates = [
-    ...goingDownGates(entry, site),
-    ...apiSurvivesGates(entry, { spec, cluster: { talos } }),
-    machineWellGate(entry, { spec, find }),
+    ...goingDownGates(entry, deps, noAllowances),
+    ...apiSurvivesGates(entry, deps),
+    machineWellGate(entry, deps),
     ...emptyingGates([machine], kube),
-    failedUpgradeGate(machine, { kube, isRetried: () => false }),
+    failedUpgradeGate(machine, kube, { retry: [] }),
   ];
   return Promise.all(gates.map(async (gate) => ({ gate, machine, answer: await askGates([gate], found, signal) })));
 }

@@ -1,13 +1,11 @@
 import type { Millis } from '../../core/values/millis.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { RackOptions } from '../../rack/run/open-rack.ts';
-import type { Allowances } from '../disruption/gates/allowances.ts';
-import type { UpgradePace } from './rollout/upgrade-pace.ts';
+import type { UpgradePolicy } from './upgrade-policy.ts';
 
-export interface UpgradeOptions extends RackOptions, Allowances {
+export interface UpgradeOptions extends RackOptions, UpgradePolicy {
   /** Names in the rack file; none: all machines. */
   readonly only: readonly string[];
-  readonly pace: UpgradePace;
   /** Only fetch what the upgrade needs, and touch no machine otherwise. */
   readonly isStaged: boolean;
   /** Releases on the way to one that is more than a minor ahead; absent: such a way is refused. */

@@ -1,6 +1,6 @@
 import { type Artifact, type Pins, pinsOf } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
-import { type DigestSite, resolveDigest } from './resolve-digest.ts';
+import { type DigestDeps, resolveDigest } from './resolve-digest.ts';
 
 const digestChanged = defineFault<{ changed: readonly string[] }>('installer/digest-changed', {
   kind: 'operator',
@@ -34,13 +34,13 @@ export interface Pinned {
  */
 export async function pinArtifacts(
   { artifacts, isTrusted }: { readonly artifacts: readonly Artifact[]; readonly isTrusted: boolean },
-  site: DigestSite,
+  deps: DigestDeps,
   signal: AbortSignal,
 ): Promise<Pinned> {
-  const pins = new Map(pinsOf(site.spec));
+  const pins = new Map(pinsOf(deps.spec));
   const [changed, differing, unanswered]: [string[], string[], string[]] = [[], [], []];
   const open = artifacts.filter(({ from, isFetchedByDigest }) => !isFetchedByDigest || pins.has(from));
-  const answers = await Promise.all(open.map(async (one) => ({ ...one, now: await resolveDigest(one, site, signal) })));
+  const answers = await Promise.all(open.map(async (one) => ({ ...one, now: await resolveDigest(one, deps, signal) })));
   for (const { from, digest: released, now } of answers) {
     if ('why' in now) {
       unanswered.push(`${from}: ${now.why}`);

@@ -15,8 +15,8 @@ it.each([
     return { url: call.url, status: 401, headers: {}, text: '', body: Readable.from([]) };
   };
   const spec = rackWith({ source: { charts: 'oci://registry.lab/charts' } });
-  const site = { spec, login: { user: 'a', password: 'b' }, askHttp: refuse, openHttp: refuse };
-  expect(await resolveDigest({ kind, from }, site, new AbortController().signal)).toEqual({
+  const deps = { spec, login: { user: 'a', password: 'b' }, askHttp: refuse, openHttp: refuse };
+  expect(await resolveDigest({ kind, from }, deps, new AbortController().signal)).toEqual({
     why: expect.stringContaining('401') as string,
   });
   expect(JSON.stringify(calls).includes('Basic ')).toBe(isSent);

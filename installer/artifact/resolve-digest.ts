@@ -7,7 +7,7 @@ import { anyManifest, probeImage } from '../checks/probes/probe-image.ts';
 import { basicAccess, connectRegistry, type RegistryPlace } from './connect-registry.ts';
 import { digestOf } from './encode-artifact.ts';
 
-export interface DigestSite {
+export interface DigestDeps {
   readonly spec: RackSpec;
   /** Goes to the host of `platform.source.charts` alone. */
   readonly login?: RegistryPlace['login'];
@@ -21,18 +21,18 @@ export type Resolved = { readonly digest: string; readonly packed?: string | und
 /** The digest that something has now: by its registry, by the index of its Helm repository, or by its content. Never rejects. */
 export function resolveDigest(
   { kind, from }: Pick<Artifact, 'kind' | 'from'>,
-  site: DigestSite,
+  deps: DigestDeps,
   signal: AbortSignal,
 ): Promise<Resolved> {
   const resolve = from.startsWith('oci://')
     ? inRegistry
     : { image: ofImage, chart: inIndex, manifest: ofFile, provider: ofFile }[kind];
-  return resolve(from, site, signal).catch((thrown: unknown) => ({
+  return resolve(from, deps, signal).catch((thrown: unknown) => ({
     why: thrown instanceof Error ? thrown.message : String(thrown),
   }));
 }
 
-type Resolve = (from: string, site: DigestSite, signal: AbortSignal) => Promise<Resolved>;
+type Resolve = (from: string, deps: DigestDeps, signal: AbortSignal) => Promise<Resolved>;
 
 const ofImage: Resolve = async (from, { spec, login, askHttp }, signal) => {
   const mirror = spec.platform?.source;
@@ -65,22 +65,22 @@ const inRegistry: Resolve = async (from, { spec, login, openHttp }, signal) => {
   return { digest: digestOf(bytes), packed: digText(chart, 'digest') };
 };
 
-const inIndex: Resolve = async (from, site, signal) => {
+const inIndex: Resolve = async (from, deps, signal) => {
   const [, repository = '', name = '', version] = /^(.*)\/([^/]+):([^:]+)$/.exec(from) ?? [];
-  const index = load((await read(`${repository}/index.yaml`, site, signal)).toString());
+  const index = load((await read(`${repository}/index.yaml`, deps, signal)).toString());
   const entry = digList(index, 'entries', name).find((one) => digText(one, 'version') === version);
   return told(digText(entry, 'digest')?.replace(/^(sha256:)?/, 'sha256:'));
 };
 
-const ofFile: Resolve = async (from, site, signal) =>
+const ofFile: Resolve = async (from, deps, signal) =>
   /\.ya?ml$/.test(from)
-    ? { digest: digestOf(await read(from, site, signal)) }
+    ? { digest: digestOf(await read(from, deps, signal)) }
     : { why: 'it has a digest only in a mirror' };
 
 const told = (digest = ''): Resolved =>
   /^sha256:[0-9a-f]{64}$/.test(digest) ? { digest } : { why: 'no digest is told' };
 
-async function read(url: string, { openHttp }: DigestSite, signal: AbortSignal): Promise<Buffer> {
+async function read(url: string, { openHttp }: DigestDeps, signal: AbortSignal): Promise<Buffer> {
   const { status, body } = await openHttp({ method: 'GET', url }, signal);
   const bytes = await buffer(body);
   if (status !== 200) throw new Error(`${url} answers ${status}`);

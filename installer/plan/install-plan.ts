@@ -38,9 +38,9 @@ export interface InstallSite {
 }
 
 /** From machines in maintenance mode to a cluster that Flux takes over: read it from top to bottom. */
-export function installPlan(site: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run' | 'hasVolumes'>): Plan {
-  const { spec, secrets, machine, vitals, etcd, etcdCluster, talosconfig, kubeconfig, kube } = site;
-  const gates = [site.ownClock];
+export function installPlan(deps: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run' | 'hasVolumes'>): Plan {
+  const { spec, secrets, machine, vitals, etcd, etcdCluster, talosconfig, kubeconfig, kube } = deps;
+  const gates = [deps.ownClock];
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');
   const workers = spec.machines.filter((entry) => entry.role === 'worker');
 
@@ -69,7 +69,9 @@ export function installPlan(site: InstallSite, flux: Pick<HandOffSite, 'manifest
     ...install(workers, ['bootstrap-etcd']),
     mendSettings({
       spec,
-      ...{ talos: site.talos, keepConfig: site.keepConfig, tell: site.tell },
+      talos: deps.talos,
+      keepConfig: deps.keepConfig,
+      tell: deps.tell,
       after: ['bootstrap-etcd', ...workers.map(({ name }) => installStepId(name))],
     }),
     ...health,

@@ -29,7 +29,7 @@ export interface InstallWish {
   readonly overrides: readonly Override[];
   readonly discoveryTimeout: Millis;
   readonly approval: Approval;
-  readonly planOf: (site: InstallSite) => Plan;
+  readonly planOf: (deps: InstallSite) => Plan;
   /** The machines to wait for and to write; all of the rack file when left out. */
   readonly concerns?: (machine: string) => boolean;
   /** What is true when all of it is done, in words. */

@@ -8,11 +8,11 @@ import { openSite } from './install-site.ts';
 import { readFluxManifest } from './read-flux-manifest.ts';
 
 /** The steps of a whole install, which alone reads Flux' manifest. Faults as of `readFluxManifest`. */
-export async function wholeInstall({ options, ports, memory, run }: OpenRack): Promise<(site: InstallSite) => Plan> {
+export async function wholeInstall({ options, ports, memory, run }: OpenRack): Promise<(deps: InstallSite) => Plan> {
   const { spec } = options.rackFile;
   const path = resolve(options.directory, spec.flux.manifest);
   const manifest = await readFluxManifest({ spec, path }, ports.files);
-  return (site) => installPlan(site, { manifest, run, hasVolumes: memory.hasVolumes() });
+  return (deps) => installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() });
 }
 
 const untilMoved = ', whose source is no longer served: name a lasting one as flux.source, and run this again';

@@ -5,3 +5,6 @@ export interface Allowances {
   /** Why Kubernetes may answer nobody while the only control plane is down. */
   readonly outageBecause: string | undefined;
 }
+
+/** The policy when neither `--offline-volumes` nor `--outage` is given. */
+export const noAllowances: Allowances = { offlineBecause: undefined, outageBecause: undefined };

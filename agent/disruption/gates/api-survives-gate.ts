@@ -4,7 +4,7 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { readVitals } from '../../../talos/index.ts';
 
-interface ApiSite {
+interface ApiDeps {
   readonly spec: Pick<RackSpec, 'machines'>;
   readonly cluster: Pick<ClusterAccess, 'talos'>;
 }
@@ -13,7 +13,7 @@ interface ApiSite {
  * Another API server is ready when that of a control plane goes down: a node is Ready, and its etcd well, also while its own crashes.
  * None for a worker, nor for the only control plane, whose outage `etcd-majority` asks for.
  */
-export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }: ApiSite): readonly Gate[] {
+export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }: ApiDeps): readonly Gate[] {
   const others = role === 'worker' ? [] : spec.machines.filter((one) => one.role === role && one.name !== name);
   const problemOf = (entry: MachineSpec, signal: AbortSignal) =>
     cluster

@@ -29,9 +29,9 @@ describe('reasonNotToStop', () => {
     const learner = { ...joining.members[2]!, isLearner: true };
     expect(reasonNotToStop({ ...joining, members: [...joining.members.slice(0, 2), learner] }, 'cp-1')).toEqual({
       reason: 'cp-3 is still joining etcd',
-      mayPass: true,
+      isTransient: true,
     });
-    expect(reasonNotToStop({ members: [], problems: ['cp-1 is silent'], doubts: [] }, 'cp-1')?.mayPass).toBe(true);
+    expect(reasonNotToStop({ members: [], problems: ['cp-1 is silent'], doubts: [] }, 'cp-1')?.isTransient).toBe(true);
   });
 });
 

@@ -28,16 +28,16 @@ export const onlyControlPlane = defineFault<{ name: string }>('agent/only-contro
 export function reasonNotToStop(
   { members, problems }: EtcdCluster,
   name: string,
-): { readonly reason: string; readonly mayPass: boolean } | undefined {
+): { readonly reason: string; readonly isTransient: boolean } | undefined {
   if (members.length === 0)
-    return { reason: `nobody says who is a member of etcd: ${problems.join('; ')}`, mayPass: true };
+    return { reason: `nobody says who is a member of etcd: ${problems.join('; ')}`, isTransient: true };
   const learner = members.find(({ isLearner }) => isLearner);
-  if (learner !== undefined) return { reason: `${learner.hostname} is still joining etcd`, mayPass: true };
+  if (learner !== undefined) return { reason: `${learner.hostname} is still joining etcd`, isTransient: true };
   const majority = Math.floor(members.length / 2) + 1;
   const others = members.filter(({ hostname, isHealthy }) => hostname !== name && isHealthy).length;
   if (others >= majority) {
     const [problem] = problems;
-    return problem === undefined ? undefined : { reason: problem, mayPass: true };
+    return problem === undefined ? undefined : { reason: problem, isTransient: true };
   }
   const ill = members
     .filter(({ hostname, isHealthy }) => hostname !== name && !isHealthy)
@@ -45,14 +45,14 @@ export function reasonNotToStop(
   if (ill.length === 0) {
     return {
       reason: `etcd has ${members.length === 1 ? 'one member' : `${members.length} members`}, and would stand still without it`,
-      mayPass: false,
+      isTransient: false,
     };
   }
   const [problem = 'they say nothing of themselves'] = problems;
   const areIll = `${ill.join(', ')} ${ill.length === 1 ? 'is' : 'are'} not healthy`;
   return {
     reason: `${areIll}, and etcd needs ${majority} of ${members.length} members: ${problem}`,
-    mayPass: true,
+    isTransient: true,
   };
 }
 
@@ -80,7 +80,7 @@ export const etcdMajorityGate = ({ name, askEtcd, outageBecause }: EtcdMajority)
       if (outageBecause === undefined) return stop(onlyControlPlane({ name }));
       return { kind: 'pass', overridden: [{ check: 'etcd-majority', says: refusal.reason, reason: outageBecause }] };
     }
-    return refusal.mayPass ? wait(refusal.reason) : stop(wouldStop({ name, reason: refusal.reason }));
+    return refusal.isTransient ? wait(refusal.reason) : stop(wouldStop({ name, reason: refusal.reason }));
   },
 });
 

@@ -61,8 +61,8 @@ describe('a member of etcd may go down', () => {
           const told = `${name} of ${members.join(', ')}: ${refusal?.reason}`;
           expect(refusal === undefined, told).toBe(areWell && electsLeader(members, gone));
           // Nobody waits for what cannot come, and nobody gives up what can.
-          if (areWell && refusal !== undefined) expect(refusal.mayPass, told).toBe(false);
-          if (refusal?.mayPass === false) expect(count, told).toBeLessThan(3);
+          if (areWell && refusal !== undefined) expect(refusal.isTransient, told).toBe(false);
+          if (refusal?.isTransient === false) expect(count, told).toBeLessThan(3);
         }
       }
     },

@@ -2,16 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
 import { clusterClaim } from '../../../rack/access/cluster-lock.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { type GoingDownSite, goingDownGates } from './going-down-gates.ts';
+import { noAllowances } from './allowances.ts';
+import { type GoingDownDeps, goingDownGates } from './going-down-gates.ts';
 
 const clock = new VirtualClock();
 const kube = () => Promise.reject(new Error('is not asked'));
-const site: GoingDownSite = {
-  ...{ spec, clock, offlineBecause: undefined, outageBecause: undefined, cluster: { kube }, askEtcd: kube },
+const deps: GoingDownDeps = {
+  spec,
+  clock,
+  cluster: { kube },
+  askEtcd: kube,
   claim: clusterClaim({ kube, clock, own: 'a test' }),
 };
 const finalOf = (role: string) =>
-  goingDownGates(spec.machines.find((entry) => entry.role === role)!, site)
+  goingDownGates(spec.machines.find((entry) => entry.role === role)!, deps, noAllowances)
     .filter(({ isFinal }) => isFinal)
     .map(({ id }) => id);
 

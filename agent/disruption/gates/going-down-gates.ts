@@ -13,7 +13,7 @@ import { etcdMajorityGate } from './etcd-majority-gate.ts';
 import { oneControlPlaneGate } from './one-control-plane-gate.ts';
 import { neighboursGate } from './workloads/neighbours-gate.ts';
 
-export interface GoingDownSite extends Allowances {
+export interface GoingDownDeps {
   readonly spec: Pick<RackSpec, 'machines'>;
   readonly cluster: Pick<ClusterAccess, 'kube'>;
   readonly claim: Pick<ClusterClaim, 'gate'>;
@@ -32,19 +32,22 @@ export interface GoingDown {
 /** The table of what has to hold when a machine of a running cluster goes down for a while and comes back; asked in this order. `beside`: those that go down with it, itself among them. */
 export function goingDownGates(
   { name, role }: MachineSpec,
-  site: GoingDownSite,
+  { spec, cluster: { kube }, claim, askEtcd, clock }: GoingDownDeps,
+  policy: Allowances,
   beside: readonly string[] = [name],
 ): readonly Gate<GoingDown>[] {
-  const { kube } = site.cluster;
-  const controlPlanes = site.spec.machines.filter((entry) => entry.role === 'controlplane').map((entry) => entry.name);
+  const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane').map((entry) => entry.name);
   return [
     // It looks for half a minute: what the others say has to be fresh when the machine goes down.
-    drbdGate({ ...site, name, kube }),
+    drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause }),
     bootEntryGate(name),
     ...(role === 'controlplane'
-      ? [etcdMajorityGate({ ...site, name }), oneControlPlaneGate(name, controlPlanes, kube)]
+      ? [
+          etcdMajorityGate({ name, askEtcd, outageBecause: policy.outageBecause }),
+          oneControlPlaneGate(name, controlPlanes, kube),
+        ]
       : []),
     neighboursGate(beside, kube),
-    site.claim.gate,
+    claim.gate,
   ];
 }

@@ -11,6 +11,7 @@ import { rackOnPlan } from '../../power/rack/rack-plans.ts';
 import { rebootPlan } from '../../power/reboot/run-reboot.ts';
 import { proposeInService } from '../../recover/out-of-service/propose-service.ts';
 import { settingsPlan } from '../../upgrade/config/settings-plan.ts';
+import { defaultPolicy } from '../../upgrade/default-policy.fixture.ts';
 import { unseenReturns, volumesAfterReturn } from './volumes-after-return.ts';
 
 const { spec, client, linstor, clock } = new StorageRack({ pools: [{ model: 'a' }] });
@@ -31,7 +32,7 @@ it.each<[string, () => Plan | Promise<Plan>]>([
   ['a reboot', () => rebootPlan(rack, entry)],
   [
     'a reboot for a machine config change',
-    () => settingsPlan([{ entry, differences: [], isCordoned: true }], deps as never),
+    () => settingsPlan([{ entry, differences: [], isCordoned: true }], deps as never, defaultPolicy()),
   ],
   ['a return to service', async () => (await proposeInService(rack, entry, {} as never)).plan()],
   ['rack on', () => rackOnPlan({ workers: [], controlPlanes: [{ entry, power: {} as never }], kube, clock }, true)],

@@ -55,30 +55,26 @@ export function rebootPlan(
   const { controlPlanes, backup } = memberSite(rack);
   const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
   const find = machineFinder({ spec, ...watch });
-  const { clock } = rack.ports;
+  const deps = { spec, cluster, claim, askEtcd, find, clock: rack.ports.clock };
   const askRest = async (signal: AbortSignal) =>
     (await isCutOff(cluster, entry, signal))
       ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
       : askEtcd(signal);
   const gates = [
-    ...goingDownGates(entry, {
-      spec,
-      cluster,
-      claim,
-      clock,
-      askEtcd: askRest,
-      offlineBecause: policy.offlineBecause,
-      outageBecause: undefined,
-    }),
+    ...goingDownGates(
+      entry,
+      { ...deps, askEtcd: askRest },
+      { offlineBecause: policy.offlineBecause, outageBecause: undefined },
+    ),
     ...(isEmptying ? [noMemberGate(name, askEtcd)] : []),
   ];
   return inSequence([
     claim.step,
     backUpFirst({ ...backup, after: [] }),
-    ...emptyMachine(entry, { spec, cluster }, []),
+    ...emptyMachine(entry, deps, []),
     rebootMachine({ entry, find, talos: cluster.talos, gates, isEmptying }),
     joinMember(name, { after: [], ask: askEtcd }),
-    settleUpgrade({ entry, spec, cluster, find, askEtcd, clock, after: [] }),
+    settleUpgrade(entry, deps, { after: [] }),
     { ...uncordonAfterUpgrade(name, cluster.kube, []), id: backStepId(name) },
     ...volumesAfterReturn(name, { spec, kube: cluster.kube }, []),
   ]);

@@ -13,25 +13,21 @@ import type { RackJob } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewGates } from '../../../rack/run/view-gates.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
-import type { UpgradePace } from '../rollout/upgrade-pace.ts';
 import { announceOutage } from '../talos/announce-outage.ts';
+import { etcdLeader } from '../talos/etcd-leader.ts';
 import { upgradeOrder } from '../talos/upgrade-order.ts';
-import { etcdLeader } from '../talos/upgrade-site.ts';
+import type { SettingsPolicy } from '../upgrade-policy.ts';
 import { irrevocableIn } from './irrevocable.ts';
 import { refusalOf } from './judge-settings.ts';
 import { lookAtSettings, type SettingsLook, settingsIn } from './look-at-settings.ts';
 import { broughtTo, rememberSettings } from './remember-settings.ts';
 import { needsBoot, settingsOrder, settingsPlan } from './settings-plan.ts';
-import { type SettingsSite, settingsSite } from './settings-site.ts';
+import { type SettingsDeps, settingsDeps } from './settings-site.ts';
 import { settingsWays } from './settings-ways.ts';
 
-export interface SettingsOptions extends RackOptions, Allowances {
+export interface SettingsOptions extends RackOptions, SettingsPolicy {
   /** Names in the rack file; none: all machines. */
   readonly only: readonly string[];
-  /** Why values may be replaced that somebody has changed on a machine. */
-  readonly overwriteBecause: string | undefined;
-  readonly pace: UpgradePace;
   readonly approval: Approval;
   readonly answerTimeout: Millis;
 }
@@ -44,20 +40,20 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
       await ensureNoRotation(rack.secrets);
       const ways = spec.machines.map((entry) => ({ entry, differences: [], isCordoned: true }));
-      return settingsPlan(ways, await settingsSite(rack, options));
+      return settingsPlan(ways, await settingsDeps(rack), options);
     },
     async propose(rack) {
       const { only, approval } = options;
-      const site = await settingsSite(rack, options);
+      const deps = await settingsDeps(rack);
       const machines = machinesToChange(rack, only);
       const asked = settingsOrder(upgradeOrder(machines, { leader: await etcdLeader(rack) }), options.pace.canary);
       const looks = new Map<string, SettingsLook>();
-      const early = outcomeOf(await rack.execute(lookPlan(site, asked, { looks, timeout: options.answerTimeout })));
+      const early = outcomeOf(await rack.execute(lookPlan(deps, asked, { looks, timeout: options.answerTimeout })));
       if (early !== undefined) return { early };
       const ways = await settingsWays(rack, asked, looks);
       const isWhole = only.length === 0 && rack.orders.standing().locked.size === 0;
       const remember = rememberSettings(rack, broughtTo(machines, { isWhole }));
-      const steps = settingsPlan(ways, site);
+      const steps = settingsPlan(ways, deps, options);
       const plan = [...steps, { ...remember, after: steps.slice(-1).map(({ id }) => id) }];
       // Nobody is asked for what is so already; that it is so is remembered.
       if (ways.length === 0 && !options.readOnly) await rack.execute([remember]);
@@ -89,7 +85,7 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
 
 /** Every machine has said what it runs: then that is in `looks`. */
 const lookPlan = (
-  site: SettingsSite,
+  deps: SettingsDeps,
   machines: readonly MachineSpec[],
   { looks, timeout }: { readonly looks: Map<string, SettingsLook>; readonly timeout: Millis },
 ): Plan =>
@@ -100,7 +96,7 @@ const lookPlan = (
     after: [],
     timeout,
     async check(_past, signal) {
-      const look = await lookAtSettings(entry, site, signal);
+      const look = await lookAtSettings(entry, deps, signal);
       if (typeof look === 'string') return blocked(look);
       looks.set(entry.name, look);
       return done;

@@ -8,7 +8,7 @@ import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { bringSettings } from './bring-settings.ts';
-import type { SettingsSite } from './settings-site.ts';
+import type { SettingsDeps } from './settings-site.ts';
 
 const [entry] = healthySpec.machines;
 const configOf = (spec = healthySpec) =>
@@ -38,7 +38,7 @@ function machineWith({ active = configOf(), kept = undefined as string | undefin
       if (isLost) throw unreachable();
     },
   } as unknown as TalosClient;
-  const site = {
+  const deps = {
     ...{ spec: patched, secrets, random, clock: new VirtualClock() },
     memory: { sentConfig: () => undefined },
     keepConfig: async () => void sent.push('remembered'),
@@ -48,8 +48,8 @@ function machineWith({ active = configOf(), kept = undefined as string | undefin
       if (isLost || (isLostTo === 'peers' && via.length > 0)) throw unreachable();
       return use(client);
     },
-  } as unknown as SettingsSite;
-  return { sent, step: bringSettings(entry!, site, { after: [], gates: [] }) };
+  } as unknown as SettingsDeps;
+  return { sent, step: bringSettings(entry!, deps, { after: [], gates: [] }) };
 }
 
 describe('bringSettings', () => {

@@ -8,7 +8,7 @@ import { handOver } from '../../disruption/forfeit-leadership.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
 import { isSameConfig, lookAtSettings, type SettingsLook, settingsIn } from './look-at-settings.ts';
 import { reasonToRevert } from './prove-reach.ts';
-import type { SettingsSite } from './settings-site.ts';
+import type { SettingsDeps } from './settings-site.ts';
 
 const reverted = defineFault<{ name: string; why: string; isBack: boolean }>('agent/settings-reverted', {
   kind: 'operator',
@@ -47,7 +47,7 @@ export interface SettingsToBring extends SettingsLook {
  */
 export function bringSettings(
   entry: MachineSpec,
-  site: SettingsSite,
+  deps: SettingsDeps,
   { after, gates }: { readonly after: readonly string[]; readonly gates: readonly Gate<SettingsToBring>[] },
 ): Step {
   const { name } = entry;
@@ -59,14 +59,14 @@ export function bringSettings(
     timeout: minutes(30),
     gates,
     async check({ uncertain, memory }, signal) {
-      const look = await lookAtSettings(entry, site, signal);
+      const look = await lookAtSettings(entry, deps, signal);
       if (typeof look === 'string') return blocked(look);
       const { observation, config, kept } = look;
       const { bootMark } = observation;
       const settings = settingsIn(look.differences);
       // After a boot a machine runs what it has kept.
       const isKept =
-        !uncertain || (kept === undefined ? memory?.['bootMark'] !== bootMark : isSameConfig(kept, config, site));
+        !uncertain || (kept === undefined ? memory?.['bootMark'] !== bootMark : isSameConfig(kept, config, deps));
       if (settings.length === 0 && isKept) return done;
       const isOnTrial = settings.length === 0;
       const reason = isOnTrial ? 'tries its new settings' : `lacks ${settings.map(({ what }) => what).join(', ')}`;
@@ -74,10 +74,10 @@ export function bringSettings(
     },
     async apply(found, signal) {
       const { wanted, config, differences, isOnTrial } = found;
-      if (!isOnTrial) await site.keepConfig(name, { config: wanted, running: config });
+      if (!isOnTrial) await deps.keepConfig(name, { config: wanted, running: config });
       const isLate = settingsIn(differences).some(({ takes }) => takes === 'reboot');
-      if (isLate) await boot(entry, found, site, signal);
-      else await tryOut(entry, found, site, signal);
+      if (isLate) await boot(entry, found, deps, signal);
+      else await tryOut(entry, found, deps, signal);
     },
   });
 }
@@ -85,10 +85,10 @@ export function bringSettings(
 async function tryOut(
   entry: MachineSpec,
   found: SettingsToBring,
-  site: SettingsSite,
+  deps: SettingsDeps,
   signal: AbortSignal,
 ): Promise<void> {
-  const { clock, reach } = site;
+  const { clock, reach } = deps;
   const wanted = found.isOnTrial ? found.config : found.wanted;
   const begun = clock.monotonic();
   // Talos may take what runs now for what it goes back to: what is tried already is not tried again.
@@ -101,9 +101,9 @@ async function tryOut(
     });
   await clock.sleep(settleFor, signal);
   for (;;) {
-    const why = await reasonToRevert(entry, wanted, site, signal).catch((thrown: unknown) => faultFrom(thrown).message);
+    const why = await reasonToRevert(entry, wanted, deps, signal).catch((thrown: unknown) => faultFrom(thrown).message);
     if (clock.monotonic() - begun >= proveWithin) {
-      const isBack = await waitForReturn(entry, found, site, signal);
+      const isBack = await waitForReturn(entry, found, deps, signal);
       throw reverted({ name: entry.name, why: why ?? 'it took too long to reach it', isBack });
     }
     if (why === undefined) break;
@@ -116,15 +116,15 @@ async function tryOut(
 async function waitForReturn(
   entry: MachineSpec,
   { config, isOnTrial }: SettingsToBring,
-  site: SettingsSite,
+  deps: SettingsDeps,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { clock, reach, find } = site;
+  const { clock, reach, find } = deps;
   const begun = clock.monotonic();
   const isBack = async () => {
     const now = await reach(await find(entry, signal), (client) => readConfig(client, { signal }));
     // Who goes on with an earlier trial does not know what was before it.
-    return now !== undefined && isSameConfig(now, config, site) !== isOnTrial;
+    return now !== undefined && isSameConfig(now, config, deps) !== isOnTrial;
   };
   while (!signal.aborted && clock.monotonic() - begun < tryFor) {
     if (await isBack().catch(() => false)) return true;
@@ -136,7 +136,7 @@ async function waitForReturn(
 async function boot(
   entry: MachineSpec,
   { observation, wanted }: SettingsToBring,
-  { clock, reach, find }: SettingsSite,
+  { clock, reach, find }: SettingsDeps,
   signal: AbortSignal,
 ): Promise<void> {
   await reach(observation, async (client) => {

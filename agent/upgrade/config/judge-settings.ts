@@ -1,6 +1,7 @@
 import { defineFault, type Fault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { Difference } from '../../status/drift/difference.ts';
+import type { SettingsPolicy } from '../upgrade-policy.ts';
 import { settingsIn } from './look-at-settings.ts';
 
 const needsInstall = defineFault<{ name: string; what: readonly string[] }>('agent/settings-for-life', {
@@ -37,7 +38,7 @@ const isFromElsewhere = ({ changedBy }: Difference): boolean => changedBy !== 'r
 export function refusalOf(
   name: string,
   differences: readonly Difference[],
-  { overwriteBecause }: { readonly overwriteBecause: string | undefined },
+  { overwriteBecause }: Pick<SettingsPolicy, 'overwriteBecause'>,
 ): Fault | undefined {
   const settings = settingsIn(differences);
   const where = (isOne: (difference: Difference) => boolean) => settings.filter(isOne).map(({ what }) => what);
@@ -53,16 +54,16 @@ export function refusalOf(
 /** Nothing that somebody has changed on a machine is replaced without a reason. */
 export const editsGate = (
   name: string,
-  wish: { readonly overwriteBecause: string | undefined },
+  policy: Pick<SettingsPolicy, 'overwriteBecause'>,
 ): Gate<{ readonly differences: readonly Difference[] }> => ({
   id: 'edits',
   title: 'Nobody has changed on a machine what the rack file would replace',
   async check({ differences }) {
-    const refusal = refusalOf(name, differences, wish);
+    const refusal = refusalOf(name, differences, policy);
     if (refusal !== undefined) return stop(refusal);
     const edited = settingsIn(differences).filter(isFromElsewhere);
-    if (edited.length === 0 || wish.overwriteBecause === undefined) return pass;
+    if (edited.length === 0 || policy.overwriteBecause === undefined) return pass;
     const says = `not sent from here: ${edited.map(({ what }) => what).join(', ')}`;
-    return { kind: 'pass', overridden: [{ check: 'edits', says, reason: wish.overwriteBecause }] };
+    return { kind: 'pass', overridden: [{ check: 'edits', says, reason: policy.overwriteBecause }] };
   },
 });

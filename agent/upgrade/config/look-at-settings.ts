@@ -3,7 +3,7 @@ import { type BootEntries, contractOf, diffConfigs, readBootEntries } from '../.
 import { compareMachine, type RunningMachine } from '../../status/drift/compare-machine.ts';
 import type { Difference } from '../../status/drift/difference.ts';
 import { askTalos, readConfig } from '../../status/drift/read-running.ts';
-import type { SettingsSite } from './settings-site.ts';
+import type { SettingsDeps } from './settings-site.ts';
 
 /** A machine as it runs, beside what the rack file wants of it. */
 export interface SettingsLook extends RunningMachine {
@@ -18,18 +18,23 @@ export interface SettingsLook extends RunningMachine {
 /** Looks at one machine; gives the reason, in words, while it cannot be told anything. */
 export async function lookAtSettings(
   entry: MachineSpec,
-  site: SettingsSite,
+  deps: SettingsDeps,
   signal: AbortSignal,
 ): Promise<SettingsLook | string> {
-  const observation = await site.find(entry, signal);
+  const observation = await deps.find(entry, signal);
   const { mode, stage, address } = observation;
   if (mode === 'maintenance') return 'is in maintenance mode, and no machine of the cluster';
   if (stage !== 'running' && stage !== 'booting') return stage;
-  return site.reach({ address }, async (client) => {
+  return deps.reach({ address }, async (client) => {
     const config = await readConfig(client, { signal });
     if (config === undefined) return 'does not show its config yet';
-    const sent = site.memory.sentConfig(entry.name);
-    const { differences, config: wanted } = compareMachine(entry, { observation, config }, { ...site, sent });
+    const { spec, secrets, random } = deps;
+    const sent = deps.memory.sentConfig(entry.name);
+    const { differences, config: wanted } = compareMachine(
+      entry,
+      { observation, config },
+      { spec, secrets, random, sent },
+    );
     return {
       ...{ observation, config, wanted },
       differences: await askTalos(wanted, differences, client, { signal }),
@@ -40,7 +45,7 @@ export async function lookAtSettings(
 }
 
 /** Whether two configs say the same, however they are written. */
-export const isSameConfig = (one: string, other: string, { spec, random }: Pick<SettingsSite, 'spec' | 'random'>) =>
+export const isSameConfig = (one: string, other: string, { spec, random }: Pick<SettingsDeps, 'spec' | 'random'>) =>
   one === other || diffConfigs(one, other, { minor: contractOf(spec.talos.version), random }).length === 0;
 
 /** What a change of settings brings, beside upgrades and installs. */

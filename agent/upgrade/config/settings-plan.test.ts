@@ -4,22 +4,24 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
 import type { Difference } from '../../status/drift/difference.ts';
+import { defaultPolicy } from '../default-policy.fixture.ts';
 import { settingsPlan } from './settings-plan.ts';
-import type { SettingsSite } from './settings-site.ts';
+import type { SettingsDeps } from './settings-site.ts';
 
 const worker = { ...spec.machines[0]!, name: 'w-1', role: 'worker' } as const;
 const differences: readonly Difference[] = [
   { part: 'config', what: 'machine.features.trustdCheckExtKeyUsage', wanted: 'true', takes: 'apply' },
 ];
-const planFor = (machines: readonly MachineSpec[], more: object) =>
+const planFor = (machines: readonly MachineSpec[], more: object, policy = defaultPolicy()) =>
   settingsPlan(
     machines.map((entry) => ({ entry, differences, isCordoned: false })),
-    { spec, cluster: {}, claim: { step: { id: 'claim' }, gate: {} }, soak: 0, ...more } as unknown as SettingsSite,
+    { spec, cluster: {}, claim: { step: { id: 'claim' }, gate: {} }, ...more } as unknown as SettingsDeps,
+    policy,
   );
 
 describe('settingsPlan', () => {
   it('lets a machine soak before the next one gets the settings', () => {
-    const plan = planFor([worker, spec.machines[0]!], { soak: minutes(5) });
+    const plan = planFor([worker, spec.machines[0]!], {}, defaultPolicy({ soak: minutes(5) }));
     expect(plan.map(({ id }) => id).join(' ')).toBe('claim settings/w-1 settle/w-1 soak/w-1 settings/cp-1 settle/cp-1');
     expect(plan.at(-2)?.after).toEqual(['soak/w-1']);
   });

@@ -10,10 +10,11 @@ import { settleUpgrade } from '../../disruption/wait-healthy.ts';
 import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
 import type { Difference } from '../../status/drift/difference.ts';
 import { soakFor, windowFor } from '../talos/upgrade-plan.ts';
+import type { SettingsPolicy } from '../upgrade-policy.ts';
 import { bringSettings } from './bring-settings.ts';
 import { editsGate } from './judge-settings.ts';
 import { settingsIn } from './look-at-settings.ts';
-import type { SettingsSite } from './settings-site.ts';
+import type { SettingsDeps } from './settings-site.ts';
 import { workerSettingGate } from './worker-setting-gate.ts';
 
 /** One machine whose settings are brought, and how it goes. */
@@ -28,38 +29,39 @@ export interface SettingsWay {
  * Settings to one machine after another, each healthy for half a minute before the next: the first one shows whether they are good. A
  * machine that has to boot for them is emptied first, as for an upgrade.
  */
-export function settingsPlan(ways: readonly SettingsWay[], site: SettingsSite): Plan {
+export function settingsPlan(ways: readonly SettingsWay[], deps: SettingsDeps, policy: SettingsPolicy): Plan {
   if (ways.length === 0) return [];
-  const { step: claim } = site.claim;
+  const { step: claim } = deps.claim;
   const isGrave = ways.some(({ entry, differences }) => entry.role === 'controlplane' && needsBoot(differences));
-  const first = isGrave ? [claim, backUpFirst({ ...site.backup, after: [claim.id] })] : [claim];
+  const first = isGrave ? [claim, backUpFirst({ ...deps.backup, after: [claim.id] })] : [claim];
   return ways.reduce<readonly Step[]>((before, way, at) => {
-    const opened = [...before, ...windowFor(way.entry, site, idOfLast(before))];
-    const brought = [...opened, ...stepsOf(way, site, idOfLast(opened))];
-    return at === ways.length - 1 ? brought : [...brought, ...soakFor(way.entry, site, idOfLast(brought))];
+    const opened = [...before, ...windowFor(way.entry, deps, policy.pace, idOfLast(before))];
+    const brought = [...opened, ...stepsOf(way, deps, policy, idOfLast(opened))];
+    return at === ways.length - 1 ? brought : [...brought, ...soakFor(way.entry, deps, policy.pace, idOfLast(brought))];
   }, first);
 }
 
 function stepsOf(
   { entry, differences, isCordoned }: SettingsWay,
-  site: SettingsSite,
+  deps: SettingsDeps,
+  policy: SettingsPolicy,
   after: readonly string[],
 ): readonly Step[] {
   const { name } = entry;
-  const { kube } = site.cluster;
-  const settle = (last: Step) => settleUpgrade({ ...site, entry, after: [last.id] });
+  const { kube } = deps.cluster;
+  const settle = (last: Step) => settleUpgrade(entry, deps, { after: [last.id] });
   const neighbours = neighboursGate([name], kube);
-  const fitting = [editsGate(name, site), ...(entry.role === 'worker' ? [workerSettingGate(name, site)] : [])];
+  const fitting = [editsGate(name, policy), ...(entry.role === 'worker' ? [workerSettingGate(name, deps)] : [])];
   if (!needsBoot(differences) && !isCordoned) {
-    const bring = bringSettings(entry, site, { after, gates: [...fitting, neighbours, site.claim.gate] });
+    const bring = bringSettings(entry, deps, { after, gates: [...fitting, neighbours, deps.claim.gate] });
     return [bring, settle(bring)];
   }
-  const gates = [...fitting, ...goingDownGates(entry, site), ...apiSurvivesGates(entry, site)];
-  const emptied = needsBoot(differences) ? emptyMachine(entry, site, after) : [];
-  const bring = bringSettings(entry, site, { after: emptied.length === 0 ? after : idOfLast(emptied), gates });
+  const gates = [...fitting, ...goingDownGates(entry, deps, policy), ...apiSurvivesGates(entry, deps)];
+  const emptied = needsBoot(differences) ? emptyMachine(entry, deps, after) : [];
+  const bring = bringSettings(entry, deps, { after: emptied.length === 0 ? after : idOfLast(emptied), gates });
   const back = settle(bring);
   const uncordon = uncordonAfterUpgrade(name, kube, [back.id]);
-  return [...emptied, bring, back, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
+  return [...emptied, bring, back, uncordon, ...volumesAfterReturn(name, { spec: deps.spec, kube }, [uncordon.id])];
 }
 
 const idOfLast = (steps: readonly Step[]) => steps.slice(-1).map(({ id }) => id);

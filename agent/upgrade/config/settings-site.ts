@@ -6,14 +6,10 @@ import { settingsStepId } from '../../../rack/memory/machine-past.ts';
 import type { RackMemory } from '../../../rack/memory/rack-memory.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { connectTalos, type TalosClient, type TalosSecrets } from '../../../talos/index.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
-import type { UpgradePace } from '../rollout/upgrade-pace.ts';
-import { type UpgradeSite, upgradeSite } from '../talos/upgrade-site.ts';
+import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-site.ts';
 
 /** What bringing settings to machines reaches out to. */
-export interface SettingsSite
-  extends Pick<UpgradeSite, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup' | 'window' | 'soak'>,
-    Allowances {
+export interface SettingsDeps extends Pick<UpgradeDeps, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup'> {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly random: Random;
   /** Whether a machine was told to take its settings, and nobody has seen how that ended. */
@@ -26,23 +22,27 @@ export interface SettingsSite
     place: { readonly address: string; readonly via?: readonly MachineSpec[] },
     use: (client: TalosClient) => Promise<T>,
   ) => Promise<T>;
-  /** Why values may be replaced that somebody has changed on a machine; without it such a machine stays. */
-  readonly overwriteBecause: string | undefined;
 }
 
 /** Fault `installer/no-keys`. */
-export async function settingsSite(
-  rack: OpenRack,
-  wish: Pick<SettingsSite, keyof Allowances | 'overwriteBecause'> & { readonly pace: UpgradePace },
-): Promise<SettingsSite> {
+export async function settingsDeps(rack: OpenRack): Promise<SettingsDeps> {
   const { secrets, ports, memory, journal } = rack;
   const [bundle, keys] = [await secrets.read(), await secrets.keys()];
   if (bundle === undefined || keys === undefined) throw noKeys({ path: secrets.path });
+  const { spec, cluster, claim, find, askEtcd, backup, keepConfig, clock } = upgradeDeps(rack);
   return {
-    ...upgradeSite(rack, wish),
-    ...wish,
+    spec,
+    cluster,
+    claim,
+    find,
+    askEtcd,
+    backup,
+    keepConfig,
+    clock,
     isBegun: (name) => journal.pastOf(settingsStepId(name)).uncertain,
-    ...{ memory, secrets: bundle, random: ports.random, clock: ports.clock },
+    memory,
+    secrets: bundle,
+    random: ports.random,
     async reach({ address, via = [] }, use) {
       const client = connectTalos({ address, keys, ...(via.length === 0 ? {} : { via }) });
       return use(client).finally(() => client.close());

@@ -2,7 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { Difference } from '../../status/drift/difference.ts';
 import { minorNumber } from '../talos/release/talos-age.ts';
-import type { SettingsSite } from './settings-site.ts';
+import type { SettingsDeps } from './settings-site.ts';
 
 const setting = 'trustdCheckExtKeyUsage';
 
@@ -19,7 +19,7 @@ const tooEarly = defineFault<{ name: string; old: readonly string[] }>('agent/co
 /** A worker that insists on what only the trustd of v1.15 shows is lost when its certificate ends, long after any trial (release notes of v1.15). */
 export const workerSettingGate = (
   name: string,
-  { spec, find }: Pick<SettingsSite, 'spec' | 'find'>,
+  { spec, find }: Pick<SettingsDeps, 'spec' | 'find'>,
 ): Gate<{ readonly differences: readonly Difference[] }> => ({
   id: 'control-planes-first',
   title: 'The control planes are new enough for the settings of a worker',

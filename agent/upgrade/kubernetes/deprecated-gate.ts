@@ -4,6 +4,7 @@ import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { minorNumber } from '../talos/release/talos-age.ts';
+import type { KubernetesPolicy } from '../upgrade-policy.ts';
 import { askApiServers } from './ask-api-servers.ts';
 
 const stillUsed = defineFault<{ to: string; uses: readonly string[] }>('agent/deprecated-apis', {
@@ -14,12 +15,6 @@ const stillUsed = defineFault<{ to: string; uses: readonly string[] }>('agent/de
   remedy: () =>
     'Bring who uses it to a newer version of that API. An API server remembers a use until it starts anew: when nobody uses it any more, run the same command with --deprecated-apis REASON.',
 });
-
-export interface DeprecatedWish {
-  readonly to: string;
-  /** Why the upgrade goes on although somebody has used what goes away. */
-  readonly deprecatedBecause: string | undefined;
-}
 
 /** What of the APIs that were used goes away on the way to a release, in words: what, since when, and who writes through it. */
 export async function usesOfRemoved(
@@ -47,7 +42,8 @@ export const deprecatedFault = (to: string, uses: readonly string[]): Fault => s
 
 /** Nobody uses what the new API server does not serve. */
 export const deprecatedGate = (
-  { to, deprecatedBecause: reason }: DeprecatedWish,
+  to: string,
+  { deprecatedBecause: reason }: Pick<KubernetesPolicy, 'deprecatedBecause'>,
   controlPlanes: readonly MachineSpec[],
   cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
 ): Gate => ({

@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { PartImages, TalosClient } from '../../../talos/index.ts';
 import { hasLifecycle } from '../talos/release/talos-age.ts';
-import type { KubernetesSite } from './kubernetes-site.ts';
+import type { KubernetesDeps } from './kubernetes-site.ts';
 
 type Calls = Pick<TalosClient, 'images' | 'pullImage' | 'legacyImages' | 'legacyPullImage'>;
 
@@ -17,7 +17,7 @@ const placeOf = (part: string) => (part === 'kubelet' ? 'system' : 'cri');
 export function fetchImages(
   entry: MachineSpec,
   images: PartImages,
-  { cluster, find }: Pick<KubernetesSite, 'cluster' | 'find'>,
+  { cluster, find }: Pick<KubernetesDeps, 'cluster' | 'find'>,
 ): Step {
   const { name } = entry;
   return defineStep<Missing>({

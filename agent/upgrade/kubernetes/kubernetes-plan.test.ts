@@ -9,8 +9,9 @@ import { renderMachineConfig, type TalosClient } from '../../../talos/index.ts';
 import { exampleRequest, exampleSpec } from '../../../talos/testing/example-request.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { defaultPolicy } from '../default-policy.fixture.ts';
 import { kubernetesPlan } from './kubernetes-plan.ts';
-import type { KubernetesSite } from './kubernetes-site.ts';
+import type { KubernetesDeps } from './kubernetes-site.ts';
 
 const spec = exampleSpec();
 const [controlPlane, worker] = spec.machines;
@@ -32,7 +33,7 @@ const ready = [{ type: 'Ready', status: 'True' }];
 /** One control plane and a worker; `says` is what their processes say that they run, whatever the config has. */
 function clusterOf(
   says: { apiServer?: string; pod?: string; kubelet?: string; metrics?: string; isReady?: boolean },
-  wish = {},
+  { more = {}, policy = defaultPolicy() } = {},
   asked = ways,
 ) {
   const { apiServer = 'v1.34.1', pod = 'lab/old:v1.34.1', kubelet = 'v1.34.1', metrics = '' } = says;
@@ -58,9 +59,12 @@ function clusterOf(
     get: async (_: string, kind: string) =>
       kind === 'Node' ? node : { spec: { containers: [{ image: pod }] }, status: { conditions: ready } },
   } as unknown as KubeClient;
-  const site = {
-    ...{ spec, clock: new VirtualClock(), controlPlanes: [controlPlane], deprecatedBecause: undefined },
-    ...{ soak: 0, isOpen: () => false, ...wish },
+  const deps = {
+    spec,
+    clock: new VirtualClock(),
+    controlPlanes: [controlPlane],
+    isOpen: () => false,
+    ...more,
     cluster: {
       talos: (_: unknown, use: (one: TalosClient) => unknown) => use(talos),
       kube: (use: (one: KubeClient) => unknown) => use(kube),
@@ -73,8 +77,8 @@ function clusterOf(
     find: async () => observationOf(1, { mode: 'configured', stage: 'running' }),
     askEtcd: async () => ({ members: [{}], problems: [] }),
     keepConfig: async () => void sent.push('remembered'),
-  } as unknown as KubernetesSite;
-  const plan = kubernetesPlan(asked, site);
+  } as unknown as KubernetesDeps;
+  const plan = kubernetesPlan(asked, deps, policy);
   return { sent, plan, config: () => config, step: (id: string) => plan.find((step) => step.id === id)! };
 }
 
@@ -94,7 +98,10 @@ describe('kubernetesPlan', () => {
   it('begins nothing outside of the window, and backs up etcd right before the first API server', async () => {
     const clock = new VirtualClock();
     const hour = (ahead: number) => `${String((clock.now().getHours() + ahead) % 24).padStart(2, '0')}:00`;
-    const { plan, step } = clusterOf({}, { clock, window: parseWindow(`${hour(3)}-${hour(5)}`) });
+    const { plan, step } = clusterOf(
+      {},
+      { more: { clock }, policy: defaultPolicy({ window: parseWindow(`${hour(3)}-${hour(5)}`) }) },
+    );
     expect(plan.slice(3, 6).map(({ id }) => id)).toEqual([
       'window/kube-apiserver/node-1',
       'backup-etcd',
@@ -105,14 +112,14 @@ describe('kubernetesPlan', () => {
   });
 
   it('takes the kubelet of the canary first, and lets it soak', () => {
-    const { step } = clusterOf({}, { canary: 'node-1', soak: minutes(5) });
+    const { step } = clusterOf({}, { policy: defaultPolicy({ canary: 'node-1', soak: minutes(5) }) });
     expect(step('kubelet/node-2').after).toEqual(['soak/kubelet/node-1']);
   });
 
   it('restarts no API server while another is not ready, and gives that one its image first', async () => {
     const second = { ...controlPlane!, name: 'node-3' };
-    const wish = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
-    const { plan, step } = clusterOf({ isReady: false }, wish, [...ways, { entry: second, images }]);
+    const more = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
+    const { plan, step } = clusterOf({ isReady: false }, { more }, [...ways, { entry: second, images }]);
     await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver of node-3 is not ready');
     expect(plan.find(({ id }) => id.startsWith('kube-apiserver/'))?.machine).toBe('node-3');
   });
@@ -159,7 +166,10 @@ describe('kubernetesPlan', () => {
       message: expect.stringContaining('batch/v1beta1 cronjobs, gone in 1.35') as string,
     });
     expect(stopped.sent).toEqual([]);
-    const { step, sent } = clusterOf({ metrics }, { deprecatedBecause: 'a dashboard that nobody looks at' });
+    const { step, sent } = clusterOf(
+      { metrics },
+      { policy: { ...defaultPolicy(), deprecatedBecause: 'an unused dashboard' } },
+    );
     await applyStep(step('kube-apiserver/node-1'));
     expect(sent).toContain('NO_REBOOT');
   });

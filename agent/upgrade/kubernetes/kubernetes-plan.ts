@@ -7,13 +7,14 @@ import { neighboursGate } from '../../disruption/gates/workloads/neighbours-gate
 import { settleUpgrade } from '../../disruption/wait-healthy.ts';
 import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
 import { soakFor, windowFor } from '../talos/upgrade-plan.ts';
+import type { KubernetesPolicy } from '../upgrade-policy.ts';
 import { bringManifests } from './bring-manifests.ts';
 import { deprecatedGate } from './deprecated-gate.ts';
 import { fetchImages } from './fetch-images.ts';
 import { controlPlaneParts, type KubernetesPart, partStepId, releaseOf } from './kubernetes-part.ts';
-import type { KubernetesSite } from './kubernetes-site.ts';
+import type { KubernetesDeps } from './kubernetes-site.ts';
 import { othersGate } from './others-gate.ts';
-import { raisePart } from './raise-part.ts';
+import { type PartToRaise, raisePart } from './raise-part.ts';
 import { skewGate } from './skew-gate.ts';
 
 /** A machine, and what of Kubernetes it is to run from which image: only what is behind. */
@@ -29,21 +30,24 @@ export interface KubernetesWay {
  */
 export function kubernetesPlan(
   ways: readonly KubernetesWay[],
-  site: KubernetesSite,
+  deps: KubernetesDeps,
+  policy: KubernetesPolicy,
   { isManifestOld = false }: { readonly isManifestOld?: boolean } = {},
 ): Plan {
-  const [asked] = site.controlPlanes;
+  const [asked] = deps.controlPlanes;
   if (asked === undefined || (ways.length === 0 && !isManifestOld)) return [];
-  const { step: claim } = site.claim;
-  const fetches = ways.map(({ entry, images }) => ({ ...fetchImages(entry, images, site), after: [claim.id] }));
+  const { step: claim } = deps.claim;
+  const fetches = ways.map(({ entry, images }) => ({ ...fetchImages(entry, images, deps), after: [claim.id] }));
   const controlPlanes = ways.filter(({ entry }) => entry.role === 'controlplane');
-  const isCanary = ({ entry }: KubernetesWay) => entry.name === site.canary;
+  const isCanary = ({ entry }: KubernetesWay) => entry.name === policy.pace.canary;
   const canary = ways.find(isCanary) ?? ways.find(({ entry }) => entry.role === 'worker');
   const steps = [
-    ...controlPlaneParts.flatMap((part) => stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), site)),
-    bringManifests('kube-proxy', asked, site.cluster, [site.claim.gate]),
-    ...stepsOf('kubelet', withFirst(canary, ways), site),
-    bringManifests('rest', asked, site.cluster, [site.claim.gate]),
+    ...controlPlaneParts.flatMap((part) =>
+      stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), deps, policy),
+    ),
+    bringManifests('kube-proxy', asked, deps.cluster, [deps.claim.gate]),
+    ...stepsOf('kubelet', withFirst(canary, ways), deps, policy),
+    bringManifests('rest', asked, deps.cluster, [deps.claim.gate]),
   ];
   const begin = fetches.length === 0 ? [claim] : fetches;
   const before = (at: number) => (at === 0 ? begin : steps.slice(at - 1, at)).map(({ id }) => id);
@@ -54,37 +58,45 @@ const withFirst = (first: KubernetesWay | undefined, ways: readonly KubernetesWa
   first === undefined ? ways : [first, ...ways.filter((way) => way !== first)];
 
 /** One part on all machines that are to have another one. */
-function stepsOf(part: KubernetesPart, ways: readonly KubernetesWay[], site: KubernetesSite): readonly Step[] {
+function stepsOf(
+  part: KubernetesPart,
+  ways: readonly KubernetesWay[],
+  deps: KubernetesDeps,
+  policy: KubernetesPolicy,
+): readonly Step[] {
   // All others wait for one that has not come up: it has to get its next image first.
-  const open = ways.find(({ entry }) => site.isOpen(partStepId(part, entry.name)));
+  const open = ways.find(({ entry }) => deps.isOpen(partStepId(part, entry.name)));
   const behind = withFirst(open, ways).flatMap(({ entry, images: { [part]: image } }) =>
     image === undefined ? [] : [{ entry, image }],
   );
   return behind.flatMap(({ entry, image }, at) => {
-    const raise = raisePart({ entry, part, image }, site, gatesOf(part, entry, { site, to: releaseOf(image) }));
+    const raise = raisePart({ entry, part, image }, deps, gatesOf({ entry, part, image }, deps, policy));
     const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${raise.id}` });
-    const window = windowFor(entry, { ...site, isBegun: () => site.isOpen(raise.id) }, []).map(named('window'));
+    const window = windowFor(entry, { clock: deps.clock, isBegun: () => deps.isOpen(raise.id) }, policy.pace, []).map(
+      named('window'),
+    );
     // Of kube-proxy nothing runs before its manifest is brought.
     if (part === 'kube-proxy') return [...window, raise];
     // A newer API server stores what an older one may not read.
-    const backup = at === 0 && part === 'kube-apiserver' ? [backUpFirst({ ...site.backup, after: [] })] : [];
-    const settle = at === 0 ? [settleUpgrade({ ...site, entry, after: [] })].map(named('settle')) : [];
-    const soak = at === behind.length - 1 ? [] : soakFor(entry, site, []).map(named('soak'));
+    const backup = at === 0 && part === 'kube-apiserver' ? [backUpFirst({ ...deps.backup, after: [] })] : [];
+    const settle = at === 0 ? [settleUpgrade(entry, deps, { after: [] })].map(named('settle')) : [];
+    const soak = at === behind.length - 1 ? [] : soakFor(entry, deps, policy.pace, []).map(named('soak'));
     return [...window, ...backup, raise, ...settle, ...soak];
   });
 }
 
 function gatesOf(
-  part: KubernetesPart,
-  { name, role }: MachineSpec,
-  { site, to }: { readonly site: KubernetesSite; readonly to: string },
+  { entry: { name, role }, part, image }: PartToRaise,
+  deps: KubernetesDeps,
+  policy: KubernetesPolicy,
 ): readonly Gate[] {
-  const { controlPlanes, cluster, claim, askEtcd: ask, clock } = site;
+  const to = releaseOf(image);
+  const { controlPlanes, cluster, claim, askEtcd: ask, clock } = deps;
   const others = controlPlanes.filter((one) => one.name !== name);
   const isPod = part !== 'kubelet' && part !== 'kube-proxy';
   return [
     skewGate({ part, on: name, to }, controlPlanes, cluster),
-    ...(part === 'kube-apiserver' ? [deprecatedGate({ ...site, to }, controlPlanes, cluster)] : []),
+    ...(part === 'kube-apiserver' ? [deprecatedGate(to, policy, controlPlanes, cluster)] : []),
     ...(isPod ? [othersGate(part, others, cluster)] : []),
     ...(role === 'controlplane' ? [etcdHealthGate({ what: `${part} ${to} of ${name}`, ask, clock })] : []),
     neighboursGate([name], cluster.kube),

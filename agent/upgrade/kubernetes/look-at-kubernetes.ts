@@ -4,9 +4,8 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { chooseLinks } from '../../../rack/machines/choosing/choose-link.ts';
 import { imagesIn, type PartImages, wantConfig } from '../../../talos/index.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
-import type { SettingsSite } from '../config/settings-site.ts';
 import { controlPlaneParts, partStepId, reasonNotRunning } from './kubernetes-part.ts';
-import type { KubernetesSite } from './kubernetes-site.ts';
+import type { KubernetesDeps } from './kubernetes-site.ts';
 
 /** What one machine has of Kubernetes, beside what the rack file wants. */
 export interface KubernetesLook {
@@ -20,7 +19,7 @@ export interface KubernetesLook {
 /** Looks at one machine; gives the reason, in words, while it cannot be told anything. */
 export async function lookAtKubernetes(
   entry: MachineSpec,
-  { spec, secrets, random, find, cluster, isOpen }: SettingsSite & Pick<KubernetesSite, 'isOpen'>,
+  { spec, secrets, random, find, cluster, isOpen }: KubernetesDeps,
   signal: AbortSignal,
 ): Promise<KubernetesLook | string> {
   const observation = await find(entry, signal);

@@ -5,7 +5,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import { imagesIn, withImages } from '../../../talos/index.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
 import { type KubernetesPart, partStepId, reasonNotRunning, releaseOf } from './kubernetes-part.ts';
-import type { KubernetesSite } from './kubernetes-site.ts';
+import type { KubernetesDeps } from './kubernetes-site.ts';
 
 export interface PartToRaise {
   readonly entry: MachineSpec;
@@ -19,7 +19,7 @@ export interface PartToRaise {
  */
 export function raisePart(
   { entry, part, image }: PartToRaise,
-  { cluster, find, keepConfig }: Pick<KubernetesSite, 'cluster' | 'find' | 'keepConfig'>,
+  { cluster, find, keepConfig }: Pick<KubernetesDeps, 'cluster' | 'find' | 'keepConfig'>,
   gates: readonly Gate[],
 ): Step {
   const { name } = entry;

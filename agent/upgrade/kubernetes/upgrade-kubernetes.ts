@@ -16,21 +16,22 @@ import { viewPlan } from '../../../rack/run/view-plan.ts';
 import type { PartImages } from '../../../talos/index.ts';
 import type { SettingsOptions } from '../config/bring-all-settings.ts';
 import { rememberSettings } from '../config/remember-settings.ts';
-import { type SettingsSite, settingsSite } from '../config/settings-site.ts';
+import { settingsDeps } from '../config/settings-site.ts';
+import { etcdLeader } from '../talos/etcd-leader.ts';
 import { upgradeOrder } from '../talos/upgrade-order.ts';
-import { etcdLeader } from '../talos/upgrade-site.ts';
 import { isAssumed, type UpgradePart } from '../upgrade-parts.ts';
-import { type DeprecatedWish, deprecatedFault, usesOfRemoved } from './deprecated-gate.ts';
+import type { KubernetesPolicy } from '../upgrade-policy.ts';
+import { deprecatedFault, usesOfRemoved } from './deprecated-gate.ts';
 import { ensureSupported } from './ensure-supported.ts';
 import { releaseOf } from './kubernetes-part.ts';
 import { kubernetesPlan } from './kubernetes-plan.ts';
-import type { KubernetesSite } from './kubernetes-site.ts';
+import type { KubernetesDeps } from './kubernetes-site.ts';
 import { type KubernetesLook, lookAtKubernetes } from './look-at-kubernetes.ts';
 import { lookAtManifests, type ManifestLook } from './look-at-manifests.ts';
 import { readVersions } from './skew-gate.ts';
 import { ensureKubernetesPath, ensureSkew, type RunningVersions } from './version-skew.ts';
 
-export interface KubernetesOptions extends SettingsOptions, Pick<DeprecatedWish, 'deprecatedBecause'> {
+export interface KubernetesOptions extends SettingsOptions, KubernetesPolicy {
   /** What the same run brings first: a dry run takes that for done. */
   readonly before?: readonly UpgradePart[];
 }
@@ -49,11 +50,11 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const { version } = rackFile.spec.kubernetes;
       const isWhole = only.length === 0;
       const isOpen = (step: string) => rack.journal.pastOf(step).uncertain;
-      const site = { ...(await settingsSite(rack, options)), isOpen };
       const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
+      const deps: KubernetesDeps = { ...(await settingsDeps(rack)), controlPlanes, isOpen };
       const asked = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
       const seen: Seen = { looks: new Map(), versions: undefined, manifests: undefined };
-      const early = outcomeOf(await rack.execute(lookPlan(site, { asked, controlPlanes, seen, timeout })));
+      const early = outcomeOf(await rack.execute(lookPlan(deps, { asked, controlPlanes, seen, timeout })));
       if (early !== undefined) return { early };
       const ways = asked
         .map((entry) => ({ entry, images: partsAsked(seen.looks.get(entry.name)?.wanted ?? {}, { isWhole }) }))
@@ -64,7 +65,7 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       if (ways.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
       const { behind = [], left = [] } = seen.manifests ?? {};
       const isManifestOld = behind.length > 0 && isWhole;
-      const steps = kubernetesPlan(ways, { ...site, ...options, ...options.pace, controlPlanes }, { isManifestOld });
+      const steps = kubernetesPlan(ways, deps, options, { isManifestOld });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
       const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
@@ -79,7 +80,7 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
             ensureSkew({ part: isWhole ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
           for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
             ensureSupported(name, observation.version, version);
-          const uses = await usesOfRemoved(version, controlPlanes, site.cluster, options.stop);
+          const uses = await usesOfRemoved(version, controlPlanes, deps.cluster, options.stop);
           if (uses.length > 0 && options.deprecatedBecause === undefined) throw deprecatedFault(version, uses);
           return undefined;
         },
@@ -103,7 +104,7 @@ interface Seen {
 
 /** Every machine, and Kubernetes, have said what runs: then that is in `seen`. */
 const lookPlan = (
-  site: SettingsSite & Pick<KubernetesSite, 'isOpen'>,
+  deps: KubernetesDeps,
   {
     asked,
     controlPlanes,
@@ -122,9 +123,9 @@ const lookPlan = (
     after: [],
     timeout,
     async check(_past, signal) {
-      seen.versions = await readVersions(controlPlanes, site.cluster, signal);
+      seen.versions = await readVersions(controlPlanes, deps.cluster, signal);
       const [first] = controlPlanes;
-      if (first !== undefined) seen.manifests = await lookAtManifests(first, site.cluster, signal);
+      if (first !== undefined) seen.manifests = await lookAtManifests(first, deps.cluster, signal);
       return done;
     },
   },
@@ -135,7 +136,7 @@ const lookPlan = (
     after: ['answer/kubernetes'],
     timeout,
     async check(_past: unknown, signal: AbortSignal) {
-      const look = await lookAtKubernetes(entry, site, signal);
+      const look = await lookAtKubernetes(entry, deps, signal);
       if (typeof look === 'string') return blocked(look);
       seen.looks.set(entry.name, look);
       return done;

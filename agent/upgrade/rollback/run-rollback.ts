@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
 import { done, type Plan, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { type Millis, minutes } from '../../../core/values/millis.ts';
+import type { Millis } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
@@ -25,7 +25,7 @@ import { settleUpgrade } from '../../disruption/wait-healthy.ts';
 import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
 import { giveBackCordons } from '../give-back-cordons.ts';
 import { lookAtSystems } from '../talos/look-at-systems.ts';
-import { upgradeSite } from '../talos/upgrade-site.ts';
+import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-site.ts';
 import { othersHoldGate } from './others-hold-gate.ts';
 import { proposeOldBoot } from './propose-old-boot.ts';
 import { rollBackSystem } from './roll-back-system.ts';
@@ -49,11 +49,11 @@ const rollback = (options: RollbackOptions): RackJob => {
   return {
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
-      return rollbackPlan(rack, entry, { ...options, isBack: false, isKubeThere: true });
+      return rollbackPlan(rack, entry, options, { isBack: false, isKubeThere: true });
     },
     async work(rack) {
       const first = options.isByMenu
-        ? await proposeOldBoot(rack, entry, { ...options, gates: etcdGates(rack, entry, options) })
+        ? await proposeOldBoot(rack, entry, { approval: options.approval, gates: etcdGates(rack, entry, options) })
         : undefined;
       const booted = first && (await runProposal(rack, first));
       if (booted !== undefined && booted.kind !== 'done') return booted;
@@ -61,7 +61,7 @@ const rollback = (options: RollbackOptions): RackJob => {
       const seen = await lookAtSystems(rack, looked);
       if ('early' in seen) return seen.early;
       const isBack = await bootsOldSystem(rack, entry);
-      const plan = rollbackPlan(rack, entry, { ...options, isBack, isKubeThere: await isKubernetesThere(rack) });
+      const plan = rollbackPlan(rack, entry, options, { isBack, isKubeThere: await isKubernetesThere(rack) });
       const spec = { ...options.rackFile.spec, machines: [entry] };
       const viewed = { spec, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() };
       const view = { ...(await viewPlan(viewed, plan)), estimatedMinutes: estimatePlan(plan) };
@@ -84,40 +84,42 @@ const rollback = (options: RollbackOptions): RackJob => {
   };
 };
 
-function etcdGates({ cluster, options }: OpenRack, { name, role }: MachineSpec, allowed: Allowances): readonly Gate[] {
+function etcdGates({ cluster, options }: OpenRack, { name, role }: MachineSpec, policy: Allowances): readonly Gate[] {
   const others = options.rackFile.spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
   const askOthers = others.length === 0 ? undefined : (signal: AbortSignal) => cluster.etcdCluster(others, signal);
-  return role === 'controlplane' ? [othersHoldGate({ ...allowed, name, askOthers })] : [];
+  return role === 'controlplane' ? [othersHoldGate({ name, askOthers, outageBecause: policy.outageBecause })] : [];
 }
 
 function rollbackPlan(
   rack: OpenRack,
   entry: MachineSpec,
-  options: Allowances & { readonly isKubeThere: boolean; readonly isBack: boolean },
+  policy: Allowances,
+  { isKubeThere, isBack }: { readonly isKubeThere: boolean; readonly isBack: boolean },
 ): Plan {
   const { name } = entry;
-  const pace = { canary: undefined, workers: { count: 1 }, soak: minutes(0), window: undefined };
-  const site = upgradeSite(rack, { ...options, pace });
-  const { cluster, claim } = site;
+  const deps = upgradeDeps(rack);
+  const { spec, cluster, claim, find, clock } = deps;
   const { kube, talos } = cluster;
   const open = (after: readonly string[]) => {
-    const settle = settleUpgrade({ ...site, entry, after });
+    const settle = settleUpgrade(entry, deps, { after });
     const uncordon = uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true });
-    return [settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
+    return [settle, uncordon, ...volumesAfterReturn(name, { spec, kube }, [uncordon.id])];
   };
-  if (options.isBack) return open([]);
+  if (isBack) return open([]);
   const before: Step[] = [];
-  if (options.isKubeThere) {
+  if (isKubeThere) {
     const cordon = cordonForUpgrade(name, kube, [claim.step.id]);
-    before.push(claim.step, cordon, drainIfAlive(drainNode(name, kube, [cordon.id]), name, site));
+    before.push(claim.step, cordon, drainIfAlive(drainNode(name, kube, [cordon.id]), name, deps));
   }
-  const inKubernetes = options.isKubeThere
-    ? [drbdGate({ ...site, name, kube }), neighboursGate([name], kube), claim.gate]
+  const inKubernetes = isKubeThere
+    ? [drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause }), neighboursGate([name], kube), claim.gate]
     : [];
   const back = rollBackSystem({
-    ...{ entry, talos, find: site.find },
+    entry,
+    talos,
+    find,
     after: before.slice(-1).map(({ id }) => id),
-    gates: [...inKubernetes, ...etcdGates(rack, entry, options)],
+    gates: [...inKubernetes, ...etcdGates(rack, entry, policy)],
   });
   return [...before, back, ...open([back.id])];
 }
@@ -131,11 +133,7 @@ async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: Ma
 }
 
 /** Pods on a node that does not answer Kubernetes never end there: nobody waits for them. */
-const drainIfAlive = (
-  drain: Step,
-  name: string,
-  { cluster }: Pick<ReturnType<typeof upgradeSite>, 'cluster'>,
-): Step => ({
+const drainIfAlive = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 'cluster'>): Step => ({
   ...drain,
   check: async (past, signal) => {
     const node = await cluster.kube((client) => client.get('v1', 'Node', name, undefined, signal));

@@ -7,8 +7,8 @@ import { fewAtOnce } from '../../../rack/machines/few-at-once.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { etcdLeader } from './etcd-leader.ts';
 import { upgradeOrder } from './upgrade-order.ts';
-import { etcdLeader } from './upgrade-site.ts';
 
 /** A machine of the cluster, and what it runs. */
 export interface SeenMachine {

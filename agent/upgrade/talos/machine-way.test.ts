@@ -5,8 +5,9 @@ import { minutes } from '../../../core/values/millis.ts';
 import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
 import { noAnswer } from '../../../rack/machines/machine-faults.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { defaultPolicy } from '../default-policy.fixture.ts';
 import { wayOf } from './machine-way.ts';
-import type { UpgradeSite } from './upgrade-site.ts';
+import type { UpgradeDeps } from './upgrade-site.ts';
 
 const entry = spec.machines[0]!;
 const never = { uncertain: false, confirmed: false };
@@ -17,15 +18,15 @@ const entries = { booted: 'Talos-v1.13.9.efi', next: 'Talos-v1.13.10.efi' };
 function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
   const clock = new VirtualClock();
   const frozen: string[] = [];
-  const site = {
+  const deps = {
     ...{ spec, clock, cluster: {}, claim: { gate: { check: async () => pass } } },
     target: { version: 'v1.13.9', image: '' },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
     isBegun: () => true,
     keepEvidence: async (_entry: unknown, why: string) => void frozen.push(why),
     ...more,
-  } as unknown as UpgradeSite;
-  const way = wayOf(entry, site, { after: [], beside: [entry.name] });
+  } as unknown as UpgradeDeps;
+  const way = wayOf(entry, deps, defaultPolicy(), { after: [], beside: [entry.name] });
   const step = (kind: string) => way.find(({ id }) => id === `${kind}/${entry.name}`)!;
   const ask = (kind: string, gate: string) =>
     askGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], undefined, signal);

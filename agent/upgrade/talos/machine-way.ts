@@ -3,6 +3,7 @@ import { done, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { mendSettings } from '../../../installer/steps/mend-settings.ts';
+import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { runsTarget } from '../../../rack/machines/upgrade-target.ts';
 import { readBootEntries } from '../../../talos/index.ts';
 import { markBegun } from '../../disruption/begun-mark.ts';
@@ -13,25 +14,27 @@ import { bootEntryGate } from '../../disruption/gates/boot-entry-gate.ts';
 import { goingDownGates } from '../../disruption/gates/going-down-gates.ts';
 import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
 import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import type { UpgradePolicy } from '../upgrade-policy.ts';
 import { failedUpgradeGate } from './steps/failed-upgrade-gate.ts';
 import { machineWellGate } from './steps/machine-well-gate.ts';
 import { replaceSystem } from './steps/replace-system.ts';
 import { findOnNewSystem } from './steps/watch-return.ts';
-import type { UpgradeSite } from './upgrade-site.ts';
+import type { UpgradeDeps } from './upgrade-site.ts';
 
 /** The steps of one machine, each after the one before it. `beside`: those that go down with it. */
 export function wayOf(
   entry: MachineSpec,
-  site: UpgradeSite,
+  deps: UpgradeDeps,
+  policy: UpgradePolicy,
   { after, beside }: { readonly after: readonly string[]; readonly beside: readonly string[] },
 ): readonly Step[] {
   const { name } = entry;
-  const { target, cluster, find } = site;
+  const { spec, target, cluster, find, clock, askEtcd, keepEvidence, hasGoneBack } = deps;
   const { kube, talos } = cluster;
   const gates = [
-    ...goingDownGates(entry, site, beside),
-    ...apiSurvivesGates(entry, site),
-    failedUpgradeGate(name, { ...site, kube }),
+    ...goingDownGates(entry, deps, policy, beside),
+    ...apiSurvivesGates(entry, deps),
+    failedUpgradeGate(name, kube, policy),
   ];
   const lastGates = gates.filter(({ id }) => id === 'drbd' || id === 'etcd-majority');
   // A machine that runs the new system already is not emptied once more by a run that goes on.
@@ -39,26 +42,39 @@ export function wayOf(
     ...step,
     check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
   });
-  const emptied = emptyMachine(entry, site, after, beside)
-    .map((step) => (step.id === cordonStepId(name) ? behind(machineWellGate(entry, site), step) : step))
+  const emptied = emptyMachine(entry, deps, after, beside)
+    .map((step) => (step.id === cordonStepId(name) ? behind(machineWellGate(entry, deps), step) : step))
     .map(unlessThere);
   const empty = emptied.slice(-1).map(({ id }) => id);
   const replace = replaceSystem({
-    ...{ ...site, entry, talos, gates, lastGates, after: empty },
+    entry,
+    target,
+    find,
+    talos,
+    clock,
+    keepEvidence,
+    hasGoneBack,
+    gates,
+    lastGates,
+    after: empty,
     markBegun: (observation, signal) => kube((client) => markBegun(client, name, observation, signal)),
   });
-  const onNewSystem = { ...site, find: findOnNewSystem({ ...site, entry }, site.isBegun) };
-  const mend = mendFor(entry, onNewSystem, [replace.id]);
-  const settle = settleUpgrade({ ...onNewSystem, entry, after: [mend.id] });
-  const uncordon = behind(nextBootGate(entry, site), uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true }));
-  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { ...site, kube }, [uncordon.id])];
+  const findUpgraded = findOnNewSystem({ entry, target, find, clock, keepEvidence }, deps.isBegun);
+  const mend = mendFor(entry, deps, { find: findUpgraded, after: [replace.id] });
+  const settle = settleUpgrade(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [mend.id] });
+  const uncordon = behind(nextBootGate(entry, deps), uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true }));
+  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { spec, kube }, [uncordon.id])];
 }
 
 const behind = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
 
 /** A newer Talos may want of a config what the one before did not know: a probe, where there is no gateway. */
-function mendFor(entry: MachineSpec, site: UpgradeSite, after: readonly string[]): Step {
-  const mend = mendSettings({ ...site, after, talos: site.cluster.talos, spec: { ...site.spec, machines: [entry] } });
+function mendFor(
+  entry: MachineSpec,
+  { spec, cluster, keepConfig, tell }: UpgradeDeps,
+  { find, after }: { readonly find: FindMachine; readonly after: readonly string[] },
+): Step {
+  const mend = mendSettings({ spec: { ...spec, machines: [entry] }, after, talos: cluster.talos, keepConfig, tell });
   return {
     ...mend,
     id: `mend/${entry.name}`,
@@ -67,14 +83,14 @@ function mendFor(entry: MachineSpec, site: UpgradeSite, after: readonly string[]
     // Longer than a machine may stay away: that is to be told as such.
     timeout: minutes(30),
     async check(past, signal) {
-      await site.find(entry, signal);
+      await find(entry, signal);
       return mend.check(past, signal);
     },
   };
 }
 
 /** Who puts `talos.version` back behind a failed upgrade has a machine that runs it, and whose next boot may take the broken system. */
-function nextBootGate(entry: MachineSpec, { cluster, find, target }: UpgradeSite): Gate {
+function nextBootGate(entry: MachineSpec, { cluster, find, target }: UpgradeDeps): Gate {
   const gate = bootEntryGate(entry.name);
   return {
     ...gate,

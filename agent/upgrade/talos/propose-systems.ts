@@ -29,7 +29,7 @@ import { ensureReleaseReady } from './release/ensure-release-ready.ts';
 import { ensureOneStep, isBehind } from './release/upgrade-path.ts';
 import { hasGoneBack } from './steps/upgrade-past.ts';
 import { upgradePlan } from './upgrade-plan.ts';
-import { upgradeSite } from './upgrade-site.ts';
+import { upgradeDeps } from './upgrade-site.ts';
 
 /** Machines to the Talos of the rack file: what that takes, and what has to be so before. */
 export async function proposeSystems(
@@ -67,7 +67,7 @@ export async function proposeSystems(
       .map(({ entry }) => entry.name),
     isAlone: (name) => going.some((one) => one.entry.name === name && mayHaveDrbd(one)),
   });
-  const plan = upgradePlan(waves, upgradeSite(rack, options));
+  const plan = upgradePlan(waves, upgradeDeps(rack), options);
   const view = await viewGates(rack, plan, await viewUpgrade(rack, { plan, seen, target }));
   const booting = behind.map(({ entry }) => entry);
   return {

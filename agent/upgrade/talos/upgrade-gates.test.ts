@@ -10,8 +10,9 @@ import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { BootEntries } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { failureMark } from '../../disruption/cordon.ts';
+import { defaultPolicy } from '../default-policy.fixture.ts';
 import { upgradePlan } from './upgrade-plan.ts';
-import type { UpgradeSite } from './upgrade-site.ts';
+import type { UpgradeDeps } from './upgrade-site.ts';
 
 /** A cluster right before cp-1 goes down for its upgrade. */
 interface World {
@@ -102,15 +103,14 @@ const gatesOf = ({
 }: {
   kube: UseKube;
   clock: VirtualClock;
-  askEtcd: UpgradeSite['askEtcd'];
+  askEtcd: UpgradeDeps['askEtcd'];
   talos?: unknown;
 }) => {
-  const site = {
+  const deps = {
     ...{ spec, clock, askEtcd, cluster: { kube, talos }, claim: clusterClaim({ kube, clock, own: 'us' }) },
-    ...{ target: { version: 'v1.13.9', image: '' }, backup: { newest: undefined }, soak: 0 },
-    isRetried: () => false,
-  } as unknown as UpgradeSite;
-  return upgradePlan([[entry!]], site).find(({ id }) => id === `upgrade/${entry!.name}`)?.gates ?? [];
+    ...{ target: { version: 'v1.13.9', image: '' }, backup: { newest: undefined } },
+  } as unknown as UpgradeDeps;
+  return upgradePlan([[entry!]], deps, defaultPolicy()).find(({ id }) => id === `upgrade/${entry!.name}`)?.gates ?? [];
 };
 
 /** Ids of the gates that do not let the machine go. */

@@ -10,14 +10,14 @@ import { proposeStage } from './propose-stage.ts';
 import { proposeSystems } from './propose-systems.ts';
 import { releasesTo } from './release/upgrade-path.ts';
 import { upgradePlan } from './upgrade-plan.ts';
-import { upgradeSite } from './upgrade-site.ts';
+import { upgradeDeps } from './upgrade-site.ts';
 
 /** Machines to the Talos that the rack file names, one after another. */
 export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
   async steps(rack) {
     const { spec } = options.rackFile;
     if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
-    return upgradePlan([spec.machines], upgradeSite(rack, options));
+    return upgradePlan([spec.machines], upgradeDeps(rack), options);
   },
   async work(rack) {
     const seen = await lookAtSystems(rack, options);

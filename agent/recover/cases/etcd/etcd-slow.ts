@@ -6,7 +6,7 @@ import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
 import { handOver } from '../../../disruption/forfeit-leadership.ts';
-import { etcdLeader } from '../../../upgrade/talos/upgrade-site.ts';
+import { etcdLeader } from '../../../upgrade/talos/etcd-leader.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 import { ailment } from '../ailment.ts';
 import { byHand } from '../by-hand.ts';

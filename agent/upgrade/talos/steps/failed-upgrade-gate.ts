@@ -5,6 +5,7 @@ import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { upgradeStepId } from '../../../../rack/memory/machine-past.ts';
 import { begunMark, hasFallenBack } from '../../../disruption/begun-mark.ts';
 import { failureMark, failureOf } from '../../../disruption/cordon.ts';
+import type { UpgradePolicy } from '../../upgrade-policy.ts';
 
 const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrade-failed-elsewhere', {
   kind: 'operator',
@@ -18,7 +19,8 @@ const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrad
 /** A machine whose new system did not come up stays as it is, whoever asks. `isRetried`: the operator has allowed it where that is known. */
 export const failedUpgradeGate = (
   name: string,
-  { kube, isRetried }: { readonly kube: UseKube; readonly isRetried: (name: string) => boolean },
+  kube: UseKube,
+  { retry }: Pick<UpgradePolicy, 'retry'>,
 ): Gate<{ readonly observation: TalosObservation }> => ({
   id: 'failed-upgrade',
   title: 'The last upgrade of a machine has not failed',
@@ -29,6 +31,6 @@ export const failedUpgradeGate = (
       const node = await client.get('v1', 'Node', name, undefined, signal);
       const unseen = `${name} was told to take a new system, has booted, and runs the old one again`;
       const why = failureOf(node) ?? (hasFallenBack(node, observation) ? unseen : undefined);
-      return why === undefined || isRetried(name) ? pass : stop(failedElsewhere({ name, why }));
+      return why === undefined || retry.includes(upgradeStepId(name)) ? pass : stop(failedElsewhere({ name, why }));
     }),
 });
