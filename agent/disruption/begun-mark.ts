@@ -3,8 +3,9 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import { systemName, systemOf } from '../../rack/machines/upgrade-target.ts';
 
 /**
- * The boot and the system that a machine had when it was told to take a new one. Whoever is killed after that never sees it fall back,
- * and Talos keeps no trace of it: by this mark another computer does.
+ * Node annotation that records the boot ID and Talos version a machine had when its upgrade started. A run that is
+ * killed after that point never sees a fallback, and Talos keeps no trace of one; this annotation lets a run on another
+ * computer detect it.
  */
 export const begunMark = 'rackwright.dev/upgrade-begun';
 
@@ -13,12 +14,12 @@ const markOf = (observation: TalosObservation) => `boot ${observation.bootMark}$
 
 const setMark = (client: KubeClient, name: string, text: string | null, signal: AbortSignal) =>
   client.change(
-    // In a merge patch `null` takes a field away (RFC 7396).
+    // In a merge patch, `null` removes a field (RFC 7396).
     { apiVersion: 'v1', kind: 'Node', metadata: { name, annotations: { [begunMark]: text as string } } },
     signal,
   );
 
-/** Before its new system is written. A machine that is no node has no place for it. */
+/** Sets the annotation. Call it before the new image is written. Does nothing if the machine has no Node object. */
 export async function markBegun(
   client: KubeClient,
   name: string,
@@ -29,13 +30,13 @@ export async function markBegun(
   await setMark(client, name, markOf(observation), signal);
 }
 
-/** When it is given back to the cluster. */
+/** Removes the annotation when the node is returned to service. */
 export async function unmarkBegun(client: KubeClient, name: string, signal: AbortSignal): Promise<void> {
   const node = await client.get('v1', 'Node', name, undefined, signal);
   if (node?.metadata.annotations?.[begunMark] !== undefined) await setMark(client, name, null, signal);
 }
 
-/** It has booted since it was told to take a new system, and runs the old one. */
+/** Whether the machine has rebooted since its upgrade started and still runs the previous version. */
 export function hasFallenBack(node: KubeObject | undefined, observation: TalosObservation): boolean {
   const mark = node?.metadata.annotations?.[begunMark];
   return mark !== undefined && mark.endsWith(runs(observation)) && mark !== markOf(observation);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { emptyMachine } from './cordon-and-drain.ts';
 
-it('drains a machine unless there is no other one to take its pods', () => {
+it('drains a node unless it is the only one in the cluster', () => {
   const [first, second] = ['cp-1', 'w-1'].map((name) => ({ name }) as MachineSpec);
   const steps = (...machines: readonly MachineSpec[]) =>
     emptyMachine(first!, { spec: { machines }, cluster: {} } as never, []).map(({ id }) => id);

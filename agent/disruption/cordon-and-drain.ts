@@ -6,8 +6,9 @@ import { emptyingGates } from './gates/workloads/emptying-gates.ts';
 import type { HealthDeps } from './wait-healthy.ts';
 
 /**
- * Nobody is sent to a machine, and its pods leave, once the others can take them. Where it is the only one they have nowhere to go: they end when it boots, and a
- * disruption budget would be waited for in vain. `beside`: those that are emptied with it, itself among them.
+ * Cordons and drains the node once the other nodes can take its pods. A single-node cluster is only cordoned: its pods
+ * have nowhere to go and stop with the reboot, and a PodDisruptionBudget would block the drain forever. `beside` lists
+ * all nodes that are drained together, including this one.
  */
 export function emptyMachine(
   { name }: MachineSpec,

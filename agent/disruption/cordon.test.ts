@@ -17,26 +17,26 @@ function clusterWith(annotations: object, unschedulable: boolean) {
   return { applied, kube };
 }
 
-describe('the cordon of an upgrade', () => {
-  it('only marks a node that somebody else has cordoned, so that giving it back leaves their cordon', async () => {
+describe('cordonForUpgrade and uncordonAfterUpgrade', () => {
+  it('only annotate a node that was already cordoned, so the uncordon leaves that cordon in place', async () => {
     const { applied, kube } = clusterWith({}, true);
     await applyStep(cordonForUpgrade('w-1', kube, []));
     expect(applied).toEqual([{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'w-1', annotations: ours } }]);
   });
 
-  it('keeps what a node says of its failed upgrade when it is cordoned once more', async () => {
+  it('keep the failed-upgrade annotation when the node is cordoned again', async () => {
     const { applied, kube } = clusterWith(failed, false);
     await applyStep(cordonForUpgrade('w-1', kube, []));
     expect(applied).toMatchObject([{ metadata: { annotations: failed }, spec: { unschedulable: true } }]);
   });
 
-  it('is lifted from such a node only by who has mended it, and not by settings, a reboot or the power of the rack', async () => {
+  it('uncordon a node with a failed upgrade only after a repair, not after a config change, reboot or power cycle', async () => {
     const { kube } = clusterWith(failed, true);
     const verdict = (wish: object) =>
       uncordonAfterUpgrade('w-1', kube, [], wish).check(
         { uncertain: false, confirmed: false },
         new AbortController().signal,
       );
-    expect([(await verdict({})).kind, (await verdict({ isMended: true })).kind]).toEqual(['done', 'todo']);
+    expect([(await verdict({})).kind, (await verdict({ isRepaired: true })).kind]).toEqual(['done', 'todo']);
   });
 });

@@ -6,25 +6,28 @@ import { unmarkBegun } from './begun-mark.ts';
 import { daemonSetsGate } from './gates/workloads/daemon-sets-gate.ts';
 
 /**
- * Tells our cordons from those of others, which stay. Not `talos.dev/cordoned`: Talos uncordons a node with that by itself as
- * soon as its machine runs, in the middle of a drain.
+ * Node annotation that distinguishes Rackwright's cordons from others, which are left in place. `talos.dev/cordoned` is
+ * not used, because Talos uncordons a node with that annotation as soon as the machine is running, even during a drain.
  */
 const mark = 'rackwright.dev/cordoned-for';
 
-/** Why the new system of a machine did not come up. Only the journal of one computer knows, and others may upgrade, too. */
+/**
+ * Node annotation that records why an upgrade failed. The journal is local to one computer, and other computers may run
+ * upgrades too.
+ */
 export const failureMark = 'rackwright.dev/upgrade-failed';
 
 export const cordonStepId = (name: string) => `cordon/${name}`;
 export const uncordonStepId = (name: string) => `uncordon/${name}`;
 
 /**
- * Kubernetes sends no new pods to the node. One that somebody else has cordoned stays theirs, and gets only our mark: by that every later run knows
- * that the machine was begun, and not seen back.
+ * Cordons the node. A node that is already cordoned only gets the annotation, so the existing cordon keeps its owner.
+ * The annotation tells later runs that work on the node started and has not been seen to finish.
  */
 export const cordonForUpgrade = (name: string, kube: UseKube, after: readonly string[]): Step =>
   defineStep<KubeObject>({
     id: cordonStepId(name),
-    title: `Kubernetes sends no pods to ${name}`,
+    title: `Cordon ${name}`,
     machine: name,
     after,
     timeout: minutes(30),
@@ -32,7 +35,7 @@ export const cordonForUpgrade = (name: string, kube: UseKube, after: readonly st
       kube(async (client) => {
         const node = await client.get('v1', 'Node', name, undefined, signal);
         if (node === undefined || (isCordoned(node) && isOurs(node))) return done;
-        return todo(isCordoned(node) ? 'was cordoned by somebody else' : 'pods may be sent to it', { found: node });
+        return todo(isCordoned(node) ? 'already cordoned outside Rackwright' : 'schedulable', { found: node });
       }),
     apply: (node, signal) =>
       kube(async (client) => {
@@ -42,24 +45,24 @@ export const cordonForUpgrade = (name: string, kube: UseKube, after: readonly st
       }),
   });
 
-/** The new system of a machine did not come up: no pods are sent to it, and its node says why until somebody brings it back. */
+/** Cordons a node whose upgrade failed, and records the reason on it until it is repaired. */
 export async function cordonFailed(client: KubeClient, name: string, why: string, signal: AbortSignal): Promise<void> {
   const marks = { [mark]: 'upgrade', [failureMark]: why };
   await client.apply({ ...nodeNamed(name, marks), spec: { unschedulable: true } }, signal);
 }
 
 /**
- * Pods may be sent to the node again once its DaemonSets are ready, unless somebody else has cordoned it. One whose upgrade has failed stays
- * as it is, but for an operation that has mended that.
+ * Uncordons the node once its DaemonSet pods are ready, unless it was cordoned outside Rackwright. A node whose upgrade
+ * failed stays cordoned unless the operation has repaired it.
  */
 export const uncordonAfterUpgrade = (
   name: string,
   kube: UseKube,
   after: readonly string[],
-  { isMended = false } = {},
+  { isRepaired = false } = {},
 ): Step => ({
   id: uncordonStepId(name),
-  title: `Kubernetes may send pods to ${name} again`,
+  title: `Uncordon ${name}`,
   machine: name,
   after,
   timeout: minutes(15),
@@ -67,21 +70,24 @@ export const uncordonAfterUpgrade = (
   check: (_past, signal) =>
     kube(async (client) => {
       const node = await client.get('v1', 'Node', name, undefined, signal);
-      const isOpen = node !== undefined && isOurs(node) && (isMended || failureOf(node) === undefined);
-      return isOpen ? todo('was cordoned by Rackwright') : done;
+      const isOpen = node !== undefined && isOurs(node) && (isRepaired || failureOf(node) === undefined);
+      return isOpen ? todo('cordoned by Rackwright') : done;
     }),
   apply: (_found, signal) => kube((client) => uncordon(client, name, signal)),
 });
 
-/** The nodes that an upgrade has cordoned and not given back yet. */
+/** Lists the nodes that Rackwright has cordoned and not yet uncordoned. */
 export const cordonedNodes = async (client: KubeClient, signal: AbortSignal): Promise<readonly KubeObject[]> =>
   (await client.list('v1', 'Node', undefined, signal)).filter(isOurs);
 
-/** Why the upgrade of a node has failed; `undefined` when none has. */
+/** Returns why the node's upgrade failed, or `undefined` if it did not. */
 export const failureOf = (node: KubeObject | undefined): string | undefined =>
   node?.metadata.annotations?.[failureMark];
 
-/** Fields that we gave before and give no more go away; those of others stay (server-side apply). */
+/**
+ * Uncordons by server-side apply: the fields that Rackwright set earlier are removed, and those of other field managers
+ * stay.
+ */
 export async function uncordon(client: KubeClient, name: string, signal: AbortSignal): Promise<void> {
   await unmarkBegun(client, name, signal);
   await client.apply(nodeNamed(name, {}), signal);

@@ -1,7 +1,7 @@
 import type { TalosClient } from '../../talos/index.ts';
 
-/** Another member leads etcd before this one goes: an election in the middle of a reboot holds up every write. */
+/** Transfers etcd leadership to another member before a reboot, because a leader election would stall all writes. */
 export async function handOver(client: Pick<TalosClient, 'etcdForfeitLeadership'>, signal: AbortSignal): Promise<void> {
-  // One that cannot hand over loses its leadership by the reboot all the same.
+  // A failure is harmless: the member loses its leadership with the reboot anyway.
   await client.etcdForfeitLeadership({ signal }).catch(() => undefined);
 }

@@ -6,13 +6,12 @@ import { cordonedNodes } from './cordon.ts';
 const noKubernetes = defineFault<{ rack: string }>('agent/no-kubernetes', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ rack }) => `The Kubernetes API of ${rack} does not answer`,
-  state: () =>
-    'Nothing was changed: without it nobody can tell what runs, and no pods can be moved away from a machine.',
-  remedy: () => 'Bring the control plane back first, then run the same command again.',
+  title: ({ rack }) => `The Kubernetes API of ${rack} is unreachable`,
+  state: () => 'Nothing was changed: without the API, Rackwright cannot see what is running or drain a node.',
+  remedy: () => 'Restore the control plane first, then run the same command again.',
 });
 
-/** The nodes that an earlier run has emptied and not given back. Fault `agent/no-kubernetes`. */
+/** Lists the nodes that an earlier run cordoned and did not uncordon. Fault `agent/no-kubernetes`. */
 export const askCordoned = ({ cluster, options }: OpenRack): Promise<readonly KubeObject[]> =>
   cluster
     .kube((client) => cordonedNodes(client, options.stop))

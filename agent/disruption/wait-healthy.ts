@@ -9,27 +9,28 @@ import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
 import { fallbackKey, isEverConnected, readBootEntries, readVitals } from '../../talos/index.ts';
 
-/** A system that fails by itself does so soon after it came up. */
+/** How long a node must stay healthy. A faulty Talos version usually fails soon after it boots. */
 const steadySpan: Millis = seconds(30);
 
 export interface HealthDeps {
   readonly spec: RackSpec;
   readonly find: FindMachine;
   readonly cluster: ClusterAccess;
-  /** All control planes of the rack file. */
+  /** Queries all control planes in the rack file. */
   readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
 interface HealthWait {
   readonly after: readonly string[];
-  /** Half a minute when left out. */
+  /** How long the node must stay healthy. Default: 30 s. */
   readonly steadyFor?: Millis;
 }
 
 /**
- * The machine is back as a whole, and stays so for a while: Talos' own conditions, its services, no system kept to fall
- * back to, its member of etcd among healthy ones, its node Ready. Only then may the next machine go down.
+ * Waits until the machine is healthy and stays healthy for a while: its Talos conditions are met, its services run, it
+ * has no fallback boot entry, etcd is healthy (for a control plane), and its node is Ready. Only then may the next
+ * machine go down.
  */
 export function settleUpgrade(
   entry: MachineSpec,
@@ -38,14 +39,14 @@ export function settleUpgrade(
 ): Step {
   const { name, role } = entry;
   let steadySince: Millis | undefined;
-  // A Talos before 1.13 never calls a machine without a gateway ready, and would keep its old system to fall back to for ever.
+  // Talos before 1.13 never reports a machine without a gateway as ready, and would keep its fallback entry forever.
   const isJudgedByTalos = isEverConnected(spec);
   let isKept = false;
   const problemNow = async (signal: AbortSignal): Promise<string | undefined> => {
     const observation = await find(entry, signal);
     if (observation.mode !== 'configured') return 'is in maintenance mode';
     const unmet = unmetOf(observation, spec);
-    if (unmet.length > 0) return `${observation.stage}; waits for ${unmet.join(', ')}`;
+    if (unmet.length > 0) return `${observation.stage}; waiting for ${unmet.join(', ')}`;
     if (observation.stage !== 'running') return observation.stage;
     const { vitals, fallback } = await cluster.talos(entry, async (client) => ({
       vitals: await readVitals(client, { signal }),
@@ -54,7 +55,7 @@ export function settleUpgrade(
     const problems = problemsOf(vitals, entry, spec);
     if (problems.length > 0) return problems.join('; ');
     isKept = fallback !== undefined;
-    if (isKept && isJudgedByTalos) return `still keeps ${fallback} to fall back to`;
+    if (isKept && isJudgedByTalos) return `still has the fallback boot entry ${fallback}`;
     if (role === 'controlplane') {
       const etcd = await askEtcd(signal);
       if (etcd.members.length === 0 || etcd.problems.length > 0)
@@ -62,14 +63,14 @@ export function settleUpgrade(
     }
     return cluster.kube(async (client) => {
       const node = await client.get('v1', 'Node', name, undefined, signal);
-      if (node === undefined) return 'is no node of Kubernetes';
+      if (node === undefined) return 'is not registered as a Kubernetes node';
       const readiness = nodeReadiness(node);
       return readiness.kind === 'ready' ? undefined : readiness.reason;
     });
   };
   return {
     id: `settle/${name}`,
-    title: `${name} is back and stays`,
+    title: `Wait for ${name} to stay healthy`,
     machine: name,
     after,
     timeout: millis(minutes(30) + steadyFor),
@@ -84,8 +85,8 @@ export function settleUpgrade(
       }
       steadySince ??= clock.monotonic();
       const endsIn = millis(Math.max(0, steadySince + steadyFor - clock.monotonic()));
-      if (endsIn > 0) return { kind: 'blocked', reason: 'is healthy; looks whether it stays so', endsIn };
-      return isKept ? todo('is healthy, and keeps its old system to fall back to') : done;
+      if (endsIn > 0) return { kind: 'blocked', reason: 'healthy; waiting for it to stay healthy', endsIn };
+      return isKept ? todo('healthy, but still has a fallback boot entry') : done;
     },
     apply: (_found, signal) => cluster.talos(entry, (client) => client.metaDelete(fallbackKey, { signal })),
   };

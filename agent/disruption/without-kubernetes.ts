@@ -1,11 +1,14 @@
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 
-/** Whether Kubernetes answers. A machine is taken out without it, too: that is needed most while it is down. */
+/** Whether the Kubernetes API is ready. Machines can be removed without it, which matters most during an outage. */
 export const isKubernetesThere = ({ cluster, options }: OpenRack): Promise<boolean> =>
   cluster.kube((client) => client.readyz(options.stop)).catch(() => false);
 
-/** How a run ends that took a machine out; without Kubernetes that still lists its node, and the same command ends it later. */
+/**
+ * The outcome of a run that removed a machine. If Kubernetes was unreachable, the Node object still exists, and running
+ * the same command later deletes it.
+ */
 export const endingOf = (
   { options }: OpenRack,
   { name, what, isKubeThere }: { readonly name: string; readonly what: string; readonly isKubeThere: boolean },
@@ -13,6 +16,6 @@ export const endingOf = (
   isKubeThere
     ? { done: what }
     : {
-        done: `${what}. Kubernetes does not answer, and still lists ${name}: run the same command again once it does`,
+        done: `${what}. The Kubernetes API is unreachable, so Node ${name} still exists: run the same command again once the API is back`,
         next: options.resumeCommand,
       };

@@ -5,15 +5,15 @@ import type { UseKube } from '../../rack/access/cluster-access.ts';
 const strangers = defineFault<{ nodes: readonly string[] }>('agent/nodes-left-behind', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ nodes }) => `Kubernetes has nodes that would not get the new authority: ${nodes.join(', ')}`,
-  state: () => 'Nobody was locked out.',
-  remedy: () => 'Put them into the rack file, or delete their nodes; then run the same command again.',
+  title: ({ nodes }) => `These Kubernetes nodes would not receive the new CA: ${nodes.join(', ')}`,
+  state: () => 'No node was locked out.',
+  remedy: () => 'Add them to the rack file or delete their Node objects, then run the same command again.',
 });
 
-/** A member that is left out of a rotation is locked out by it. */
+/** Requires every Kubernetes node to take part, because a node that misses a CA rotation is locked out. */
 export const allNodesGate = (kube: UseKube, names: readonly string[]): Gate => ({
   id: 'all-nodes',
-  title: 'Every node of Kubernetes takes part',
+  title: 'Every Kubernetes node takes part in the rotation',
   isFinal: true,
   async check(_found, signal) {
     const all = await kube((client) => client.list('v1', 'Node', undefined, signal));

@@ -10,38 +10,44 @@ import { readConfig } from '../status/drift/read-running.ts';
 import { provePhase } from './prove-phase.ts';
 import type { RotationPhase } from './rotation-phases.ts';
 
-/** The one that is found, one that the old kubelet may still have sent, and one of the new. */
+/**
+ * How many distinct Lease renewals prove that the new kubelet works: the existing one, one that the old kubelet may
+ * still send, and one from the new kubelet.
+ */
 const heartbeats = 3;
 
-/** One machine through one phase of the rotation that is under way, without a boot. May be done again at any time. */
+/** Applies one phase of the current CA rotation to one machine, without a reboot. Idempotent. */
 export function changeTrust(rack: OpenRack, entry: MachineSpec, phase: RotationPhase, gates: readonly Gate[]): Step {
   const { cluster, secrets, ports, options } = rack;
   const { name } = entry;
   const heard = new Set<string | undefined>();
   return defineStep<{ readonly running: string; readonly config: string }>({
     id: `${phase.id}/${name}`,
-    title: `${name} ${phase.says}`,
+    title: `${phase.title} on ${name}`,
     machine: name,
     after: [],
     timeout: minutes(15),
     gates,
     async check(past, signal) {
       const rotation = await secrets.rotation();
-      if (rotation === undefined) return blocked('there is no new authority yet');
+      if (rotation === undefined) return blocked('the new CA has not been generated yet');
       const running = await cluster.talos(entry, (client) => readConfig(client, { signal }));
-      if (running === undefined) return blocked('does not show its config yet');
+      if (running === undefined) return blocked('machine config not available yet');
       const { authority } = rotation;
       const trust = phase.change(trustIn(running, authority), rotation);
       if (trust !== undefined)
-        return todo('its config does not say so', { found: { running, config: withTrust(running, authority, trust) } });
-      if (!(await provePhase(entry, { rotation, phase }, ports, signal))) return blocked('still lets the old keys in');
+        return todo('machine config not updated yet', {
+          found: { running, config: withTrust(running, authority, trust) },
+        });
+      if (!(await provePhase(entry, { rotation, phase }, ports, signal)))
+        return blocked('still accepts certificates from the old CA');
       if (authority === 'osCa' || !past.uncertain) return done;
-      // Its node is called Ready for most of a minute after its kubelet was locked out.
+      // A node stays Ready for most of a minute after its kubelet is locked out, so watch its Lease instead.
       const lease = await cluster.kube((client) =>
         client.get('coordination.k8s.io/v1', 'Lease', name, 'kube-node-lease', signal),
       );
       heard.add(digText(lease, 'spec', 'renewTime'));
-      return heard.size >= heartbeats ? done : blocked('waits until Kubernetes hears its kubelet again');
+      return heard.size >= heartbeats ? done : blocked('waiting for the kubelet to renew its Lease');
     },
     async apply({ running, config }, signal) {
       await configKeeper(options.rackFile.spec, rack)(name, { config, running, isPart: true });

@@ -12,7 +12,10 @@ import {
   type TalosSecrets,
 } from '../../talos/index.ts';
 
-/** What a rotation does on this computer. Each writes last what its check reads, so that one that was killed is done again. */
+/**
+ * The local steps of a CA rotation. Each step writes the state that its check reads last, so an interrupted step runs
+ * again.
+ */
 export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'mint' | 'adopt' | 'forget', Step> {
   const { secrets, ports, options } = rack;
   const common = { after: [], timeout: minutes(5) };
@@ -25,8 +28,8 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
     mint: {
       ...common,
       id: 'mint-ca',
-      title: 'A new authority is sealed beside the old one',
-      check: async () => ((await secrets.rotation()) === undefined ? todo('there is none') : done),
+      title: 'Generate the new CA and store it encrypted',
+      check: async () => ((await secrets.rotation()) === undefined ? todo('no new CA yet') : done),
       apply: async () =>
         secrets.keepRotation({
           authority,
@@ -37,12 +40,12 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
     adopt: defineStep<CaRotation>({
       ...common,
       id: 'adopt-ca',
-      title: 'This computer has keys of the new authority, and believes both',
+      title: 'Issue local credentials from the new CA, trusting both CAs',
       async check() {
         const found = await secrets.rotation();
         return found === undefined || (await read())[authority].crt === found.to.crt
           ? done
-          : todo('has the old ones', { found });
+          : todo('local credentials are from the old CA', { found });
       },
       async apply(rotation) {
         const next = { ...(await read()), [authority]: rotation.to };
@@ -53,8 +56,8 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
     forget: {
       ...common,
       id: 'forget-ca',
-      title: 'This computer forgets the old authority',
-      check: async () => ((await secrets.rotation()) === undefined ? done : todo('still has it')),
+      title: 'Remove the old CA from the local credentials',
+      check: async () => ((await secrets.rotation()) === undefined ? done : todo('the old CA is still stored')),
       async apply() {
         await writeAccess(rack, authority, await read());
         await secrets.keepRotation(undefined);
@@ -63,7 +66,7 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
   };
 }
 
-/** The talosconfig or the kubeconfig beside the rack file, made anew of these secrets. */
+/** Regenerates the talosconfig or kubeconfig next to the rack file from these secrets. */
 async function writeAccess(
   { accessFiles, ports, options }: OpenRack,
   authority: RotatedAuthority,
@@ -81,5 +84,5 @@ async function writeAccess(
         }).text
       : await createAdminKubeconfig(secrets, { cluster, endpoint: `https://${network.vip}:6443` }, ports);
   await ports.files.writeAtomically(path, text, 0o600);
-  options.emit({ type: 'file.written', path, what: 'has keys of the new authority' });
+  options.emit({ type: 'file.written', path, what: 'credentials from the new CA' });
 }

@@ -13,7 +13,7 @@ const entry = { name: 'cp-1', role: 'controlplane', address: '127.94.9.1', disk:
 const [from, to] = [await createAuthorityOf('osCa', ports), await createAuthorityOf('osCa', ports)];
 const rotation = { authority: 'osCa', from, to } as const;
 
-/** Of a machine that accepts these authorities; the first has signed its certificate. */
+/** Probes a machine that accepts these CAs. The first one signed its server certificate. */
 async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...Side[]]): Promise<boolean> {
   const server = await serveTalos({
     authority: { key: rotation[trusted[0]].key, crt: trusted.map((side) => rotation[side].crt).join('\n') },
@@ -30,17 +30,17 @@ async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...S
 }
 
 describe('provePhase', () => {
-  it('does not call the new authority accepted while its keys are kept out', async () => {
+  it('fails the accept phase while certificates from the new CA are rejected', async () => {
     await expect(prove('accept', 'from')).rejects.toMatchObject({ code: expect.stringMatching(/^talos/) as string });
     expect(await prove('accept', 'from', 'to')).toBe(true);
   });
 
-  it('does not call it issuing while the machine shows a certificate of the old one', async () => {
+  it('fails the issue phase while the machine serves a certificate from the old CA', async () => {
     await expect(prove('issue', 'from', 'to')).rejects.toMatchObject({ code: 'talos/foreign-certificate' });
     expect(await prove('issue', 'to', 'from')).toBe(true);
   });
 
-  it('does not call the old one retired while its keys get in', async () => {
+  it('fails the retire phase while certificates from the old CA are accepted', async () => {
     expect(await prove('retire', 'to', 'from')).toBe(false);
     expect(await prove('retire', 'to')).toBe(true);
   });

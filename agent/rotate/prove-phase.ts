@@ -6,8 +6,9 @@ import { connectTalos, createAdminKeys, createAdminKubeconfig } from '../../talo
 import type { RotationPhase, Side } from './rotation-phases.ts';
 
 /**
- * Whether a machine behaves as its config says by now, tried with new connections and keys that are made for it. False while it lets in
- * whom it should not; rejects as the connection does when it keeps out whom it should not.
+ * Verifies that a machine behaves as this phase requires, using new connections and freshly issued client certificates.
+ * Returns false while it accepts a client that it should reject. Rejects with the connection error if it refuses a
+ * client that it should accept.
  */
 export async function provePhase(
   { address, role }: MachineSpec,
@@ -37,7 +38,7 @@ export async function provePhase(
     () => false,
     () => true,
   );
-  // A server that is starting anew refuses everybody.
+  // A restarting server refuses every client, so check that the new CA still works.
   await enter('to');
   return isRefused;
 }

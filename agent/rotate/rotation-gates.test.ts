@@ -8,16 +8,16 @@ const metadata = { name: 'a', namespace: 'default', creationTimestamp: '2026-06-
 const kube: UseKube = (use) => use({ list: async () => [{ metadata }] } as unknown as KubeClient);
 const { signal } = new AbortController();
 
-describe('the gates of a rotation', () => {
+describe('CA rotation gates', () => {
   it.each([
     ['pass', 'before', '2026-06-01T00:00:00.000Z'],
     ['stop', 'after', '2026-06-03T00:00:00.000Z'],
-    ['stop', 'nobody knows whether before', undefined],
-  ])('%s when the new authority came %s a pod was started', async (kind, _when, since) => {
+    ['stop', 'at an unknown time relative to when', undefined],
+  ])('%s when the new CA was added %s a pod started', async (kind, _when, since) => {
     expect(await oldPodsGate(kube, () => since).check(undefined, signal)).toMatchObject({ kind });
   });
 
-  it('stop for a node that takes no part', async () => {
+  it('stop for a node that is not part of the rotation', async () => {
     expect(await allNodesGate(kube, ['a']).check(undefined, signal)).toMatchObject({ kind: 'pass' });
     expect(await allNodesGate(kube, ['b']).check(undefined, signal)).toMatchObject({
       fault: { code: 'agent/nodes-left-behind' },

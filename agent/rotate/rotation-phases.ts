@@ -3,33 +3,36 @@ import type { Trust } from '../../talos/index.ts';
 
 export type Side = 'from' | 'to';
 
-/** What all machines go through, one after another, before the first of them goes on. */
+/** One phase of a CA rotation. Every machine completes it, one at a time, before the next phase starts. */
 export interface RotationPhase {
   readonly id: string;
-  readonly says: string;
-  /** Whom a machine is to trust; `undefined` when it is there, or beyond. Authorities of others stay. */
+  readonly title: string;
+  /**
+   * Returns the CAs that a machine should trust, or `undefined` if it has reached or passed this phase. Unrelated CAs
+   * are kept.
+   */
   readonly change: (trust: Trust, rotation: CaRotation) => Trust | undefined;
-  /** Seen from outside: a client of the new authority gets in that believes only servers of these. */
+  /** For verification: a client of the new CA can connect while trusting only these CAs for the server certificate. */
   readonly servedBy: readonly Side[];
-  /** A client of the old one does not. */
+  /** For verification: a client of the old CA is rejected. */
   readonly refusesOld?: true;
 }
 
 const isSame = (one: string) => (other: string) => one.replaceAll(/\s/g, '') === other.replaceAll(/\s/g, '');
 const without = (all: readonly string[], pem: string) => all.filter((one) => !isSame(pem)(one));
 
-/** In this order any two machines understand each other at every moment (as in Talos, pkg/rotate/pki). */
+/** In this order, any two machines trust each other at every moment (as in Talos, pkg/rotate/pki). */
 export const rotationPhases = {
   accept: {
     id: 'accept-ca',
-    says: 'accepts the new authority, too',
+    title: 'Trust the new CA',
     change: ({ issuing, accepted }, { to }) =>
       [issuing.crt, ...accepted].some(isSame(to.crt)) ? undefined : { issuing, accepted: [...accepted, to.crt] },
     servedBy: ['from', 'to'],
   },
   issue: {
     id: 'issue-ca',
-    says: 'has its certificates from the new authority',
+    title: 'Issue certificates from the new CA',
     change: ({ issuing, accepted }, { to }) =>
       isSame(to.crt)(issuing.crt)
         ? undefined
@@ -41,7 +44,7 @@ export const rotationPhases = {
   },
   retire: {
     id: 'retire-ca',
-    says: 'refuses the old authority',
+    title: 'Stop trusting the old CA',
     change: ({ issuing, accepted }, { from }) =>
       accepted.some(isSame(from.crt)) ? { issuing, accepted: without(accepted, from.crt) } : undefined,
     servedBy: ['to'],

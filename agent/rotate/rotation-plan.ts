@@ -13,7 +13,10 @@ import { keySteps } from './key-steps.ts';
 import { oldPodsGate } from './old-pods-gate.ts';
 import { type RotationPhase, rotationPhases } from './rotation-phases.ts';
 
-/** Each step after the one before it. `machines`: control planes first, which sign for the workers. */
+/**
+ * The steps of a CA rotation, in sequence. `machines` must list the control planes first, because they sign the
+ * workers' certificates.
+ */
 export function rotationPlan(rack: OpenRack, authority: RotatedAuthority, machines: readonly MachineSpec[]): Plan {
   const { claim, cluster, journal } = rack;
   const { accept, issue, retire } = rotationPhases;

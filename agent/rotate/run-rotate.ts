@@ -20,12 +20,12 @@ export interface RotateOptions extends RackOptions {
 }
 
 const warnings = {
-  osCa: 'Every other talosconfig of this cluster stops working. An old copy of its sealed keys opens Talos no more, but its other authorities and its tokens stay good.',
+  osCa: 'Every other talosconfig for this cluster will stop working. An old copy of the encrypted secrets will no longer give access to the Talos API, but its other CAs and tokens stay valid.',
   kubernetesCa:
-    'Every other kubeconfig of this cluster stops working. API servers and kubelets start anew three times, one after another. After the first time the run stops until you have started pods anew.',
+    'Every other kubeconfig for this cluster will stop working. API servers and kubelets restart three times, one at a time. After the first round the run stops until you have restarted the pods.',
 };
 
-/** The cluster gets another certificate authority of Talos or of Kubernetes, while it runs. Never throws. */
+/** Rotates the Talos or Kubernetes CA of a running cluster. Never throws. */
 export const runRotate = (options: RotateOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, rotate);
 
@@ -41,11 +41,11 @@ const rotate = ({ authority, approval, answerTimeout, rackFile: { spec }, emit }
     },
     async propose(rack) {
       const machines = membersOf(rack);
-      // By their names: one that is locked is refused, and not left out.
+      // Name every machine, so that a locked one is refused instead of skipped.
       const seen = await lookAtSystems(rack, { only: machines.map(({ name }) => name), answerTimeout });
       if ('early' in seen) return seen;
       const plan = rotationPlan(rack, authority, machines);
-      const done = `all machines have the new ${authorityWords[authority]} CA, and refuse the old one. Save ${rack.secrets.path} anew`;
+      const done = `all machines use the new ${authorityWords[authority]} CA and reject the old one. Back up ${rack.secrets.path} again`;
       return {
         ...(await proposeSteps(rack, plan, { machines, approval, done })),
         async ensureReady() {

@@ -5,7 +5,7 @@ import type { Budget } from './budget.ts';
 import { judgeMoves } from './judge-moves.ts';
 import type { Pod } from './pod.ts';
 
-/** Says before anybody is asked which pods cannot leave these machines unnoticed. */
+/** Warns, before the confirmation prompt, about pods whose eviction from these machines will be disruptive. */
 export async function announceMoves(
   { cluster, options: { emit, stop } }: Pick<OpenRack, 'cluster' | 'options'>,
   machines: readonly MachineSpec[],

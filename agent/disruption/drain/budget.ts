@@ -7,7 +7,7 @@ interface Requirement {
   readonly values?: readonly string[];
 }
 
-/** A PodDisruptionBudget, as far as it is read here. */
+/** The fields of a PodDisruptionBudget that the drain reads. */
 export interface Budget extends KubeObject {
   readonly spec?: {
     readonly selector?: {
@@ -23,7 +23,10 @@ export interface Budget extends KubeObject {
   };
 }
 
-/** Whether the budget counts this pod. An empty selector counts all of its namespace, none at all counts nobody (policy/v1). */
+/**
+ * Whether the PodDisruptionBudget selects this pod. In policy/v1, an empty selector matches every pod in the namespace
+ * and a missing selector matches none.
+ */
 export function covers({ metadata, spec }: Budget, pod: Pod): boolean {
   const { selector } = spec ?? {};
   if (selector === undefined || (metadata.namespace ?? 'default') !== (pod.metadata.namespace ?? 'default'))
@@ -42,20 +45,22 @@ export function covers({ metadata, spec }: Budget, pod: Pod): boolean {
   );
 }
 
-/** The budgets that let this pod not go now. */
+/** Returns the PodDisruptionBudgets that currently block the eviction of this pod. */
 export const holding = (budgets: readonly Budget[], pod: Pod): readonly Budget[] =>
   budgets.filter((budget) => covers(budget, pod) && (budget.status?.disruptionsAllowed ?? 0) === 0);
 
-/** Which budget holds a pod, whose it is, since when, and by which numbers. */
+/**
+ * Describes a blocked eviction: the pod, its owner, the PodDisruptionBudget, since when it blocks, and its pod counts.
+ */
 export function describeHold(budget: Budget, pod: Pod): string {
   const { currentHealthy, desiredHealthy, conditions = [] } = budget.status ?? {};
   const [owner] = ownersOf(pod);
-  const whose = owner === undefined ? '' : ` of ${owner.kind} ${owner.name}`;
+  const whose = owner === undefined ? '' : ` (${owner.kind} ${owner.name})`;
   const at = conditions.find(({ type }) => type === 'DisruptionAllowed')?.lastTransitionTime;
   const since = at === undefined ? '' : ` since ${at}`;
   const numbers =
     currentHealthy === undefined || desiredHealthy === undefined
       ? ''
-      : `: ${currentHealthy} are healthy, and it wants ${desiredHealthy}`;
-  return `the disruption budget ${podName(budget)}${whose} lets ${podName(pod)} not go${since}${numbers}`;
+      : ` (${currentHealthy} healthy, ${desiredHealthy} required)`;
+  return `cannot evict pod ${podName(pod)}${whose}: PodDisruptionBudget ${podName(budget)} allows 0 disruptions${since}${numbers}`;
 }

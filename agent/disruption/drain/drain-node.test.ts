@@ -17,7 +17,7 @@ const pod = (name: string, metadata: object = {}, node = 'node-1', phase = 'Runn
   status: { phase },
 });
 
-/** A cluster with these pods, in which those of `held` may not go. */
+/** A fake cluster with these pods. Evictions of the pods in `held` are refused. */
 function site(
   pods: readonly KubeObject[],
   held: readonly string[] = [],
@@ -42,7 +42,7 @@ function site(
 }
 
 describe('drainNode', () => {
-  it('moves the pods of the node that can run elsewhere, and no others', async () => {
+  it('evicts only the pods of the node that can run elsewhere', async () => {
     const { apply, check, evicted } = site([
       pod('web'),
       pod('elsewhere', {}, 'node-2'),
@@ -50,20 +50,20 @@ describe('drainNode', () => {
       pod('of-daemonset', { ownerReferences: [{ kind: 'DaemonSet' }] }),
       pod('mirror', { annotations: { 'kubernetes.io/config.mirror': 'x' } }),
     ]);
-    expect(await check()).toEqual({ kind: 'todo', reason: 'default/web are on it' });
+    expect(await check()).toEqual({ kind: 'todo', reason: 'pods to evict: default/web' });
     await apply();
     expect(evicted).toEqual(['web']);
   });
 
-  it('does not let a pod that a budget holds back hold back the others, and says which it is', async () => {
+  it('evicts the other pods when a PodDisruptionBudget blocks one, and names the blocked pod', async () => {
     const { apply, evicted } = site([pod('held'), pod('web')], ['held']);
     await expect(apply()).rejects.toMatchObject({ kind: 'environment', message: 'the budget of held has no room' });
     expect(evicted).toEqual(['web']);
   });
 
-  it('waits for those that are ending, and is done when only its own are left', async () => {
+  it('waits for terminating pods, and is done when only DaemonSet pods remain', async () => {
     const { check } = site([pod('web', { deletionTimestamp: '2026-01-01T00:00:00Z' })]);
-    expect(await check()).toEqual({ kind: 'blocked', reason: 'waits for default/web to end' });
+    expect(await check()).toEqual({ kind: 'blocked', reason: 'waiting for default/web to terminate' });
     expect(await site([pod('of-daemonset', { ownerReferences: [{ kind: 'DaemonSet' }] })]).check()).toEqual({
       kind: 'done',
     });
@@ -73,39 +73,41 @@ describe('drainNode', () => {
     metadata: { name, namespace: 'default' },
     spec: { selector: { matchLabels: { app: 'db' } } },
     status: {
-      ...{ disruptionsAllowed: 0, currentHealthy: 2, desiredHealthy: 2 },
+      disruptionsAllowed: 0,
+      currentHealthy: 2,
+      desiredHealthy: 2,
       conditions: [{ type: 'DisruptionAllowed', lastTransitionTime: '2026-12-17T10:00:00Z' }],
     },
   });
   const database = pod('db-0', { labels: { app: 'db' }, ownerReferences: [{ kind: 'StatefulSet', name: 'db' }] });
 
-  it('names the budget that holds a pod, whose it is, and since when', async () => {
+  it("names the blocking PodDisruptionBudget, the pod's owner and the time", async () => {
     const { apply } = site([database], ['db-0'], { PodDisruptionBudget: [budget('db')] });
     await expect(apply()).rejects.toMatchObject({
       kind: 'environment',
       message:
-        'the disruption budget default/db of StatefulSet db lets default/db-0 not go since 2026-12-17T10:00:00Z: 2 are healthy, and it wants 2',
+        'cannot evict pod default/db-0 (StatefulSet db): PodDisruptionBudget default/db allows 0 disruptions since 2026-12-17T10:00:00Z (2 healthy, 2 required)',
     });
   });
 
-  it('asks for that pod again when its budget has changed, and not before: each try is a record of the journal', async () => {
+  it('retries an eviction only after the PodDisruptionBudget has changed', async () => {
     const others = { PodDisruptionBudget: [budget('db')] };
     const { apply, check } = site([database], ['db-0'], others);
     await apply().catch(() => undefined);
     expect(await check()).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringContaining('budget default/db') as string,
+      reason: expect.stringContaining('PodDisruptionBudget default/db') as string,
     });
     others.PodDisruptionBudget[0]!.status.disruptionsAllowed = 1;
     expect((await check()).kind).toBe('todo');
   });
 
-  it('does not wait for a pod with two budgets, which Kubernetes never evicts', async () => {
+  it('fails at once for a pod with two PodDisruptionBudgets, which Kubernetes never evicts', async () => {
     const { apply } = site([database], ['db-0'], { PodDisruptionBudget: [budget('db'), budget('all')] });
     await expect(apply()).rejects.toMatchObject({ code: 'agent/too-many-budgets', exitCode: 3 });
   });
 
-  it('waits for the volumes of pods that have left, and not for those of a DaemonSet', async () => {
+  it('waits for the volumes of evicted pods to detach, but not for those of a DaemonSet', async () => {
     const attached = (name: string) => ({
       metadata: { name: `csi-${name}` },
       spec: { nodeName: 'node-1', source: { persistentVolumeName: name } },
@@ -118,7 +120,7 @@ describe('drainNode', () => {
     const PersistentVolume = [volume('logs'), volume('db')];
     const of = (...names: string[]) =>
       site([logs], [], { VolumeAttachment: names.map(attached), PersistentVolume }).check();
-    expect(await of('logs', 'db')).toEqual({ kind: 'blocked', reason: 'waits for db to be detached' });
+    expect(await of('logs', 'db')).toEqual({ kind: 'blocked', reason: 'waiting for db to be detached' });
     expect(await of('logs')).toEqual({ kind: 'done' });
   });
 });

@@ -9,37 +9,40 @@ import { mustLeave, type Pod, podName } from './pod.ts';
 const held = defineFault<{ holds: readonly string[] }>('agent/pods-held', {
   kind: 'environment',
   title: ({ holds }) => holds.join('; '),
-  state: () => 'The machine was not taken down. Its other pods were asked to go.',
-  remedy: () => 'Have more of them run elsewhere, or ask the owner of the budget.',
+  state: () => 'The machine was not shut down. Eviction of its other pods was requested.',
+  remedy: () => 'Run more replicas on other nodes, or contact the owner of the PodDisruptionBudget.',
 });
 
 const tooManyBudgets = defineFault<{ pod: string; budgets: readonly string[] }>('agent/too-many-budgets', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ pod, budgets }) => `${pod} has several disruption budgets: ${budgets.join(', ')}`,
-  state: () => 'Kubernetes evicts no such pod, however long one waits. Its machine was not taken down.',
-  remedy: () => 'Leave it one of them, and run the same command again.',
+  title: ({ pod, budgets }) => `Pod ${pod} is selected by more than one PodDisruptionBudget: ${budgets.join(', ')}`,
+  state: () => 'Kubernetes never evicts such a pod. Its machine was not shut down.',
+  remedy: () => 'Make sure that only one PodDisruptionBudget selects the pod, then run the same command again.',
 });
 
-/** Databases that hand over to another replica need longer than the five minutes that are usual. */
+/**
+ * The drain timeout. It is longer than the usual five minutes because databases need time to fail over to another
+ * replica.
+ */
 const patience: Millis = minutes(30);
 
 export const drainStepId = (name: string) => `drain/${name}`;
 
-/**
- * The pods of the node are gone, and the volumes that they used are free for others; those of DaemonSets and of the machine itself stay
- * with it.
- */
+/** Drains the node: evicts its pods and waits until their volumes are detached. DaemonSet pods and static pods stay. */
 export function drainNode(name: string, kube: UseKube, after: readonly string[]): Step {
   const podsOn = async (client: KubeClient, signal: AbortSignal) =>
     ((await client.podsOn(name, signal)) as readonly Pod[]).filter((pod) => mustLeave(pod, name));
   const budgetsOf = async (client: KubeClient, signal: AbortSignal) =>
     (await client.list('policy/v1', 'PodDisruptionBudget', undefined, signal)) as readonly Budget[];
-  /** Asking again before anything has changed gets the same answer, and costs a record of the journal each time. */
+  /**
+   * The state in which evictions were last refused. Retrying before it changes gives the same answer and adds a journal
+   * record each time.
+   */
   let refusal: string | undefined;
   return {
     id: drainStepId(name),
-    title: `Pods leave ${name}`,
+    title: `Drain ${name}`,
     machine: name,
     after,
     timeout: patience,
@@ -48,20 +51,20 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
         const pods = await podsOn(client, signal);
         if (pods.length === 0) {
           const volumes = await volumesInUse(client, name, signal);
-          return volumes.length === 0 ? done : blocked(`waits for ${volumes.join(', ')} to be detached`);
+          return volumes.length === 0 ? done : blocked(`waiting for ${volumes.join(', ')} to be detached`);
         }
         const staying = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
-        if (staying.length === 0) return blocked(`waits for ${pods.map(podName).join(', ')} to end`);
+        if (staying.length === 0) return blocked(`waiting for ${pods.map(podName).join(', ')} to terminate`);
         if (refusal !== undefined) {
           const budgets = await budgetsOf(client, signal);
           if (standOf(staying, budgets) === refusal) return blocked(holdsOf(staying, budgets).join('; '));
         }
-        return todo(`${staying.map(podName).join(', ')} are on it`);
+        return todo(`pods to evict: ${staying.map(podName).join(', ')}`);
       }),
     apply: (_found, signal) =>
       kube(async (client) => {
-        // One after another: each eviction counts against the same disruption budgets. One that a budget holds back for now must
-        // not hold back the others.
+        // Evict sequentially, because the evictions count against the same PodDisruptionBudgets. A blocked pod must not
+        // delay the others.
         refusal = undefined;
         const refused: { readonly pod: Pod; readonly why: unknown }[] = [];
         for (const pod of await podsOn(client, signal)) {
@@ -88,11 +91,14 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
 const holdsOf = (pods: readonly Pod[], budgets: readonly Budget[]): readonly string[] =>
   pods.flatMap((pod) => holding(budgets, pod).map((budget) => describeHold(budget, pod)));
 
-/** All by which an API server decides whether these pods may go. */
+/** Serializes everything that the API server uses to decide on the eviction of these pods. */
 const standOf = (pods: readonly Pod[], budgets: readonly Budget[]): string =>
   JSON.stringify(pods.map((pod) => [pod, budgets.filter((budget) => covers(budget, pod))]));
 
-/** What is still attached for pods that have left; what DaemonSets use stays. */
+/**
+ * Lists the volumes that are still attached to the node although their pods have left. Volumes of remaining (DaemonSet)
+ * pods are excluded.
+ */
 export async function volumesInUse(client: KubeClient, name: string, signal: AbortSignal): Promise<readonly string[]> {
   const attached = await volumesOn(client, name, signal);
   if (attached.length === 0) return [];

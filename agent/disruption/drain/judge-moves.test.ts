@@ -9,16 +9,19 @@ const pod = (
   spec: object = {},
   labels: Readonly<Record<string, string>> = {},
 ): Pod => ({
-  ...{ apiVersion: 'v1', kind: 'Pod' },
+  apiVersion: 'v1',
+  kind: 'Pod',
   metadata: {
-    ...{ name, namespace: 'shop', labels },
+    name,
+    namespace: 'shop',
+    labels,
     ...(owner === undefined ? {} : { ownerReferences: [{ kind: 'ReplicaSet', name: owner, uid: owner }] }),
   },
   spec: { nodeName: 'w-1', ...spec },
 });
 const claim = (claimName: string) => ({ volumes: [{ persistentVolumeClaim: { claimName } }] });
 
-it('says which pods cannot leave unnoticed, the worst first, and nothing of those that can', () => {
+it('lists the pods that a drain disrupts, most severe first, and omits the others', () => {
   const pods = [
     pod('web-1', 'web'),
     pod('web-2', 'web', { nodeName: 'w-2' }),
@@ -33,14 +36,18 @@ it('says which pods cannot leave unnoticed, the worst first, and nothing of thos
   ];
   const budgets = [
     {
-      ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'db', namespace: 'shop' } },
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name: 'db', namespace: 'shop' },
       spec: { selector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['db'] }] } },
       status: { disruptionsAllowed: 0 },
     } satisfies Budget,
   ];
   const volumes = [
     {
-      ...{ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'pv' } },
+      apiVersion: 'v1',
+      kind: 'PersistentVolume',
+      metadata: { name: 'pv' },
       spec: { local: {}, claimRef: { namespace: 'shop', name: 'data' } },
     },
   ];

@@ -8,7 +8,7 @@ export interface Workloads {
   readonly volumes: readonly KubeObject[];
 }
 
-/** What a drain of these nodes does to workloads, in sentences, the worst first; none when all of them can move unnoticed. */
+/** Describes how draining these nodes disrupts workloads, one sentence per kind of disruption, most severe first. */
 export function judgeMoves({ pods, budgets, volumes }: Workloads, nodes: readonly string[]): readonly string[] {
   const podsOn = Map.groupBy(pods, ({ spec }) => spec?.nodeName);
   const moving = nodes.flatMap((node) => (podsOn.get(node) ?? []).filter((pod) => mustLeave(pod, node)));
@@ -21,11 +21,14 @@ export function judgeMoves({ pods, budgets, volumes }: Workloads, nodes: readonl
   };
   const keepsHere = (pod: Pod) => pod.spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) ?? false;
   const rows: readonly (readonly [fits: (pod: Pod) => boolean, says: string])[] = [
-    [isOwnerless, 'have nobody who starts them anew elsewhere, and end for good'],
-    [isBound, 'have their data on a disk of their machine, and are away while it is down'],
-    [(pod) => holding(budgets, pod).length > 0, 'are held by their disruption budget now, and the drain waits for it'],
-    [isOnly, 'are the only ones of their kind, and are missed while they move'],
-    [keepsHere, 'lose what they keep in an emptyDir'],
+    [isOwnerless, 'have no controller and will be deleted permanently'],
+    [isBound, 'use a local volume and are unavailable while their node is down'],
+    [
+      (pod) => holding(budgets, pod).length > 0,
+      'are currently blocked by a PodDisruptionBudget, which delays the drain',
+    ],
+    [isOnly, 'have a single replica and are unavailable while they are rescheduled'],
+    [keepsHere, 'will lose their emptyDir data'],
   ];
   return rows.flatMap(([fits, says]) => {
     const some = moving.filter(fits).map(podName);
@@ -47,4 +50,4 @@ const isOf = (volume: KubeObject, claim: string): boolean =>
 
 const shown = 5;
 const listOf = (names: readonly string[]) =>
-  names.length <= shown ? names.join(', ') : `${names.slice(0, shown).join(', ')} and ${names.length - shown} others`;
+  names.length <= shown ? names.join(', ') : `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;

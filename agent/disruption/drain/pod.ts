@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../cluster/index.ts';
 
-/** What is read of a pod that has to leave its node. */
+/** The fields of a Pod that the drain reads. */
 export interface Pod extends KubeObject {
   readonly spec?: {
     readonly nodeName?: string;
@@ -26,7 +26,7 @@ export const ownersOf = ({ metadata }: KubeObject): readonly Owner[] =>
 
 export const podName = ({ metadata }: KubeObject): string => `${metadata.namespace ?? 'default'}/${metadata.name}`;
 
-/** What `kubectl drain` moves: not what belongs to a DaemonSet or to the node itself, and not what has ended. */
+/** Whether `kubectl drain` would evict the pod: DaemonSet pods, static pods and finished pods are skipped. */
 export function mustLeave(pod: Pod, node: string): boolean {
   if (pod.spec?.nodeName !== node || ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')) return false;
   const isMirror = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;

@@ -1,8 +1,11 @@
-/** What the operator lets happen although it hurts somebody, each with his reason: the journal keeps it. */
+/** Disruptions that the operator has accepted, each with a reason that is recorded in the journal. */
 export interface Allowances {
-  /** Why volumes may be offline that have their only copy on a machine, while it is down. */
+  /**
+   * `--offline-volumes`: the reason for accepting that volumes whose only replica is on a machine are offline while it
+   * is down.
+   */
   readonly offlineBecause: string | undefined;
-  /** Why Kubernetes may answer nobody while the only control plane is down. */
+  /** `--outage`: the reason for accepting Kubernetes API downtime while the only control plane is down. */
   readonly outageBecause: string | undefined;
 }
 

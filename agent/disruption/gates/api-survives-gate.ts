@@ -10,8 +10,9 @@ interface ApiDeps {
 }
 
 /**
- * Another API server is ready when that of a control plane goes down: a node is Ready, and its etcd well, also while its own crashes.
- * None for a worker, nor for the only control plane, whose outage `etcd-majority` asks for.
+ * Requires another API server to be ready before a control plane goes down. A node can be Ready, with a healthy etcd
+ * member, while its API server is crashing. Returns no gate for a worker, or for the only control plane, whose outage
+ * `etcd-majority` handles.
  */
 export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }: ApiDeps): readonly Gate[] {
   const others = role === 'worker' ? [] : spec.machines.filter((one) => one.role === role && one.name !== name);
@@ -20,13 +21,13 @@ export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }:
       .talos(entry, (client) => readVitals(client, { signal }))
       .then(({ staticPods }) => {
         const server = staticPods.find((pod) => pod.name === 'kube-system/kube-apiserver');
-        return server === undefined ? 'has none' : server.problem;
+        return server === undefined ? 'has no kube-apiserver pod' : server.problem;
       })
       .catch((thrown: unknown) => faultFrom(thrown).message);
   const gate: Gate = {
     id: 'api-survives',
     title: 'Another API server is ready while a control plane is down',
-    hint: 'It is a pod in kube-system, named for its control plane: kubectl describe pod tells why it is not ready.',
+    hint: 'Run kubectl -n kube-system describe pod kube-apiserver-NODE to see why it is not ready.',
     async check(_found, signal) {
       const problems = await Promise.all(others.map((entry) => problemOf(entry, signal)));
       if (problems.includes(undefined)) return pass;

@@ -5,30 +5,33 @@ import { type BootEntries, isOtherNext } from '../../../talos/index.ts';
 const brokenDefault = defineFault<{ name: string; booted: string; next: string }>('agent/other-system-next', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, booted, next }) => `${name} runs ${booted}, and its next boot takes ${next}`,
+  title: ({ name, booted, next }) => `${name} booted ${booted}, but its default boot entry is ${next}`,
   state: () =>
-    'Nothing was changed. An upgrade now would delete the system that runs, and with the other one broken the machine would have none.',
+    'Nothing was changed. An upgrade now would delete the running Talos image; if the other image is broken, the machine could not boot.',
   remedy: ({ name }) =>
-    `Somebody has written another system and not booted it, or the machine fell back. Go back to what runs with rackwright rollback ${name}, then run the same command again.`,
+    `Another image was written and never booted, or the machine fell back. Make the running version the default with rackwright rollback ${name}, then run the same command again.`,
 });
 
 interface Found {
   readonly entries: BootEntries;
-  /** The other system is ours and waits for its boot. */
+  /** This upgrade wrote the other image, which has not been booted yet. */
   readonly isWritten: boolean;
 }
 
-/** The next boot takes what runs now, unless we have just written the other system: the way back of Talos is weak. */
+/**
+ * Requires the default boot entry to be the running one, unless this upgrade has just written the other image. Talos'
+ * own fallback is too weak to rely on.
+ */
 export const bootEntryGate = (name: string): Gate<Found> => ({
   id: 'boot-entry',
-  title: 'The next boot of a machine takes the system that runs',
-  hint: 'Talos forgets the system before once the machine is ready: rackwright describe machine says what it waits for.',
+  title: 'The default boot entry is the running Talos version',
+  hint: 'Talos drops the fallback entry once the machine is ready. Run rackwright describe machine to see what it is waiting for.',
   isFinal: true,
   async check({ entries, isWritten }) {
     const { booted = '', next = '', fallback } = entries;
     if (!isWritten && isOtherNext(entries)) return stop(brokenDefault({ name, booted, next }));
     if (!isWritten && fallback !== undefined)
-      return wait(`its last upgrade is not complete: ${fallback} is kept to fall back to`);
+      return wait(`the previous upgrade is not complete: ${fallback} is still the fallback entry`);
     return pass;
   },
 });

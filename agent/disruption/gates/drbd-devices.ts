@@ -2,7 +2,7 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 
 const isDrbd = (device: string) => /^drbd\d/.test(device);
 
-/** The DRBD devices that a machine has open, as far as Talos shows it. */
+/** Lists the DRBD devices that Talos reports on a machine. */
 export const drbdDevices = ({ disks }: TalosObservation): readonly string[] => [
   ...new Set(
     disks
@@ -11,7 +11,7 @@ export const drbdDevices = ({ disks }: TalosObservation): readonly string[] => [
   ),
 ];
 
-/** A disk of which nobody knows who uses it, on a machine whose Talos may have DRBD. */
+/** Returns the path of an unprobed disk that DRBD could be using, if the machine's image may include DRBD. */
 export const unreadForDrbd = ({ disks, image }: TalosObservation): string | undefined =>
   image !== undefined && !image.extensions.includes('drbd')
     ? undefined

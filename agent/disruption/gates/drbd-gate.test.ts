@@ -9,14 +9,17 @@ import { drbdGate } from './drbd-gate.ts';
 
 const disk = { path: '', sizeBytes: 0n, rotational: false, readOnly: false, signatures: [] };
 const machineWith = (...devices: string[]): TalosObservation => ({
-  ...{ ...inMaintenance, mode: 'configured', address: '10.0.0.1', links: [] },
+  ...inMaintenance,
+  mode: 'configured',
+  address: '10.0.0.1',
+  links: [],
   disks: devices.map((name) => ({ ...disk, name })),
 });
 
 const healthy = 'view-resources-2-plus-tiebreaker';
 const service = { metadata: { name: 'linstor-controller', namespace: 'storage' } };
 
-/** Asks for n1. `resources`: what LINSTOR says of them in one look after the other; none: there is no LINSTOR. */
+/** Evaluates the gate for n1. `resources` holds LINSTOR's answer for each poll; without it there is no LINSTOR. */
 async function ask(
   resources: readonly unknown[],
   {
@@ -45,17 +48,17 @@ const only = (...nodes: string[]) =>
   (linstorAnswer(healthy) as { node_name: string }[]).filter(({ node_name }) => nodes.includes(node_name));
 
 describe('drbdGate', () => {
-  it('lets a machine with replicas go after 25 s in which LINSTOR showed good copies elsewhere', async () => {
+  it('passes after LINSTOR has shown healthy replicas on other nodes for 25 s', async () => {
     expect(await ask([linstorAnswer(healthy)])).toEqual({ answer: { kind: 'pass' }, looks: 6, seconds: 25 });
   });
 
-  it('waits as soon as one look shows trouble', async () => {
+  it('waits as soon as one poll shows a problem', async () => {
     const { answer, looks } = await ask([linstorAnswer(healthy), linstorAnswer('view-resources-disconnected')]);
     expect(answer).toEqual({ kind: 'wait', reason: expect.stringMatching(/^volume vol1: n1 does not say/) as string });
     expect(looks).toBe(2);
   });
 
-  it('stops for a device that LINSTOR does not know, also when its list is empty', async () => {
+  it('stops for a DRBD device that LINSTOR does not know, even if LINSTOR lists no resources', async () => {
     const fault = { code: 'agent/drbd-in-use', message: expect.stringContaining('drbd1001') as string };
     expect((await ask([linstorAnswer(healthy)], { devices: ['drbd1000', 'drbd1001'] })).answer).toMatchObject({
       fault,
@@ -63,7 +66,7 @@ describe('drbdGate', () => {
     expect((await ask([[]])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
   });
 
-  it('wants a word of the operator for a volume that has its only copy there', async () => {
+  it('requires a reason for a volume whose only replica is on the node', async () => {
     const alone = only('n1');
     expect((await ask([alone])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
     expect((await ask([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
@@ -72,16 +75,18 @@ describe('drbdGate', () => {
     });
   });
 
-  it('wants that word for the volumes of a local pool, too', async () => {
+  it('requires a reason for volumes in a local pool', async () => {
     const given = { devices: [], local: [localVolume('orders', 'n1'), localVolume('photos', 'n2')] };
     expect((await ask([], given)).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
     expect((await ask([], { ...given, offlineBecause: 'Postgres copies it' })).answer).toEqual({
       kind: 'pass',
-      overridden: [{ check: 'drbd', says: 'shop/orders has its only copy there', reason: 'Postgres copies it' }],
+      overridden: [
+        { check: 'drbd', says: 'shop/orders has its only replica on this node', reason: 'Postgres copies it' },
+      ],
     });
   });
 
-  it('refuses every machine with DRBD devices where there is no LINSTOR', async () => {
+  it('stops for any machine with DRBD devices when there is no LINSTOR', async () => {
     expect((await ask([])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
     expect((await ask([], { devices: [] })).answer).toEqual({ kind: 'pass' });
   });

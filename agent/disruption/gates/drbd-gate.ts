@@ -12,19 +12,19 @@ import { drbdDevices, unreadForDrbd } from './drbd-devices.ts';
 const inUse = defineFault<{ name: string; devices: readonly string[] }>('agent/drbd-in-use', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, devices }) => `${name} holds replicas of DRBD volumes that no LINSTOR knows: ${devices.join(', ')}`,
-  state: ({ name }) => `${name} was not taken down: nothing here can tell whether another machine has the same data.`,
+  title: ({ name, devices }) => `${name} has DRBD devices that LINSTOR does not manage: ${devices.join(', ')}`,
+  state: ({ name }) => `${name} was not shut down: Rackwright cannot tell whether another node has the same data.`,
   remedy: ({ name }) =>
-    `See with drbdadm status that each of them is UpToDate elsewhere, take them off ${name}, and run the same command again.`,
+    `Check with drbdadm status that each resource is UpToDate on another node, remove them from ${name}, then run the same command again.`,
 });
 
 const wouldBeOffline = defineFault<{ name: string; offline: readonly string[] }>('agent/volumes-offline', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, offline }) => `Nobody could use these volumes while ${name} is down: ${offline.join('; ')}`,
-  state: ({ name }) => `${name} was not taken down.`,
+  title: ({ name, offline }) => `These volumes would be offline while ${name} is down: ${offline.join('; ')}`,
+  state: ({ name }) => `${name} was not shut down.`,
   remedy: () =>
-    'Run the same command with --offline-volumes REASON, or give those of LINSTOR another copy or a tie-breaker.',
+    'Run the same command with --offline-volumes REASON, or give the LINSTOR volumes another replica or a tie-breaker.',
 });
 
 export interface DrbdGate extends Pick<Allowances, 'offlineBecause'> {
@@ -34,13 +34,13 @@ export interface DrbdGate extends Pick<Allowances, 'offlineBecause'> {
 }
 
 /**
- * LINSTOR shows for 25 s that current copies of all volumes are elsewhere; without LINSTOR, no DRBD volume is on the machine.
- * A volume in a local pool has no other copy.
+ * Requires LINSTOR to show, for 25 s, an UpToDate replica of every volume on another node. Without LINSTOR, the machine
+ * must have no DRBD device. A volume in a local pool has no other replica.
  */
 export const drbdGate = ({ name, kube, clock, offlineBecause }: DrbdGate): Gate<{ observation: TalosObservation }> => ({
   id: 'drbd',
-  title: 'Current copies of all volumes are on other machines',
-  hint: 'rackwright storage status shows each copy, and how long a resync still takes.',
+  title: 'Every volume has an UpToDate replica on another node',
+  hint: 'Run rackwright storage status to see each replica and the remaining resync time.',
   isFinal: true,
   async check({ observation }, signal) {
     const told = await kube((client) => lookOn({ name, clock }, client, signal));
@@ -49,19 +49,25 @@ export const drbdGate = ({ name, kube, clock, offlineBecause }: DrbdGate): Gate<
     const devices = drbdDevices(observation).filter((device) => !known.includes(minorOf(device)));
     if (devices.length > 0) return stop(inUse({ name, devices }));
     const unread = told === undefined ? unreadForDrbd(observation) : undefined;
-    if (unread !== undefined) return wait(`whether DRBD uses ${unread} is not known`);
+    if (unread !== undefined) return wait(`cannot tell whether DRBD uses ${unread}`);
     const local = await kube((client) => readLocalVolumes(client, name, signal));
-    const offline = [...(told?.verdict.offline ?? []), ...local.map((volume) => `${volume} has its only copy there`)];
+    const offline = [
+      ...(told?.verdict.offline ?? []),
+      ...local.map((volume) => `${volume} has its only replica on this node`),
+    ];
     return answerOffline(name, offline, offlineBecause);
   },
 });
 
-/** 1000 of `drbd1000` and `drbd1000p1`. */
+/** Returns the minor number: 1000 for `drbd1000` and `drbd1000p1`. */
 const minorOf = (device: string) => Number(/\d+/.exec(device)?.[0]);
 
 const lookEvery: Millis = seconds(5);
 
-/** Looks as long as it takes to judge; `undefined` when there is no LINSTOR, or the machine is none of its nodes. */
+/**
+ * Polls LINSTOR until there is a verdict. Returns `undefined` if there is no LINSTOR or the machine is not one of its
+ * nodes.
+ */
 async function lookOn(
   { name, clock }: Pick<DrbdGate, 'name' | 'clock'>,
   client: KubeClient,

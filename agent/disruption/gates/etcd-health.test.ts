@@ -9,7 +9,7 @@ const one = { id: 1n, hostname: 'cp-1', isLearner: false, isHealthy: true, isTol
 const cluster = (...problems: string[]): EtcdCluster => ({ members: [one], problems, doubts: [] });
 
 describe('etcdHealthGate', () => {
-  it('waits a minute for what is wrong to pass, and stops then with all of it', async () => {
+  it('waits a minute for problems to clear, then stops and lists them all', async () => {
     const clock = new VirtualClock();
     let now = cluster('cp-2 is dead');
     const { check } = etcdHealthGate({ what: 'cp-4', ask: async () => now, clock });

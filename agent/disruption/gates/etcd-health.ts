@@ -8,27 +8,32 @@ const etcdUnhealthy = defineFault<{ problems: readonly string[]; what: string }>
   kind: 'operator',
   exitCode: 3,
   title: ({ problems }) => `etcd is not healthy: ${problems.join('; ')}`,
-  state: ({ what }) => `${what} was not started: a cluster that has lost a member already could lose its majority.`,
-  remedy: () => 'Mend what is named, and run the same command again.',
+  state: ({ what }) => `${what} was not started: a cluster that has already lost a member could lose quorum.`,
+  remedy: () => 'Fix the problems above, then run the same command again.',
 });
 
-/** A machine that reboots, or a leader that changes, is no reason to refuse: it is looked at again for this long. */
+/**
+ * How long problems are tolerated before the gate stops, so that a reboot or a leader election does not fail the run.
+ */
 const patience: Millis = seconds(60);
 
 export interface EtcdHealth {
-  /** What comes after it, for the fault. */
+  /** The operation that the gate protects, named in the fault. */
   readonly what: string;
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
-/** All members of etcd answer, agree, have a leader and vote. Stops, with all that is wrong, when that does not come. */
+/**
+ * Requires all etcd members to be reachable, agree on the membership, have a leader and vote. After the timeout it
+ * stops and lists every problem.
+ */
 export function etcdHealthGate({ what, ask, clock }: EtcdHealth): Gate {
   let unhealthySince: Millis | undefined;
   return {
     id: 'etcd-health',
-    title: 'all members of etcd are well',
-    hint: 'rackwright recover tells what ails a member, and what mends it.',
+    title: 'All etcd members are healthy',
+    hint: 'Run rackwright recover to diagnose and repair the member.',
     async check(_found, signal) {
       const { members, problems } = await ask(signal);
       if (members.length > 0 && problems.length === 0) {

@@ -3,7 +3,10 @@ import { etcdMajorityGate, reasonNotToStop } from './etcd-majority-gate.ts';
 
 const cluster = (...health: readonly boolean[]) => ({
   members: health.map((isHealthy, at) => ({
-    ...{ id: BigInt(at + 1), hostname: `cp-${at + 1}`, isLearner: false, isTold: true },
+    id: BigInt(at + 1),
+    hostname: `cp-${at + 1}`,
+    isLearner: false,
+    isTold: true,
     isHealthy,
   })),
   problems: health.flatMap((isHealthy, at) => (isHealthy ? [] : [`etcd on cp-${at + 1} knows no leader`])),
@@ -14,17 +17,17 @@ describe('reasonNotToStop', () => {
   it.each([
     ['one of three', [true, true, true], undefined],
     ['one of five', [true, true, true, true, true], undefined],
-    ['one of two', [true, true], /has 2 members, and would stand still without it/],
-    ['the only one', [true], /has one member/],
-    ['one of three while another is ill', [true, false, true], /cp-2 is not healthy, and etcd needs 2 of 3/],
-    ['one of five while another is ill', [true, false, true, true, true], /cp-2 knows no leader/],
+    ['one of two', [true, true], /has 2 members and would lose quorum/],
+    ['the only member', [true], /has 1 member and/],
+    ['one of three while another is unhealthy', [true, false, true], /cp-2 is not healthy, and quorum requires 2 of 3/],
+    ['one of five while another is unhealthy', [true, false, true, true, true], /cp-2 knows no leader/],
   ])('of %s', (_what, health, reason) => {
     const refusal = reasonNotToStop(cluster(...health), 'cp-1');
     if (reason === undefined) expect(refusal).toBeUndefined();
     else expect(refusal?.reason).toMatch(reason);
   });
 
-  it('waits for a member that is still joining, and for an etcd that says nothing', () => {
+  it('reports a learner or an unreachable etcd as transient', () => {
     const joining = cluster(true, true, true);
     const learner = { ...joining.members[2]!, isLearner: true };
     expect(reasonNotToStop({ ...joining, members: [...joining.members.slice(0, 2), learner] }, 'cp-1')).toEqual({
@@ -42,13 +45,13 @@ describe('etcdMajorityGate', () => {
       new AbortController().signal,
     );
 
-  it('lets the only member of etcd go for a reason, which the journal keeps, and only while it is well', async () => {
+  it('lets the only member stop if it is healthy and a reason is given, and records the reason', async () => {
     expect(await ask([true], undefined)).toMatchObject({ kind: 'stop', fault: { code: 'agent/only-control-plane' } });
     expect(await ask([true], 'night')).toMatchObject({ kind: 'pass', overridden: [{ reason: 'night' }] });
     expect(await ask([false], 'night')).toMatchObject({ kind: 'wait' });
   });
 
-  it('lets one of two go for no reason whatever', async () => {
+  it('never lets one of two members stop', async () => {
     expect(await ask([true, true], 'night')).toMatchObject({ kind: 'stop', fault: { code: 'agent/etcd-would-stop' } });
   });
 });

@@ -1,36 +1,38 @@
 import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
+import { plural } from '../../../core/values/plural.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { Allowances } from './allowances.ts';
 
 const wouldStop = defineFault<{ name: string; reason: string }>('agent/etcd-would-stop', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, reason }) => `${name} may not go down now: ${reason}`,
+  title: ({ name, reason }) => `${name} cannot be shut down now: ${reason}`,
   state: ({ name }) =>
-    `${name} runs as before. This cannot be overridden: without a majority of etcd the cluster stands still.`,
-  remedy: () => 'Mend the members that are named, or add control planes first (rackwright node add).',
+    `${name} is still running. This cannot be overridden: without etcd quorum the cluster is unavailable.`,
+  remedy: () => 'Repair the members named above, or add control planes first (rackwright node add).',
 });
 
 export const onlyControlPlane = defineFault<{ name: string }>('agent/only-control-plane', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `${name} is the only member of etcd: Kubernetes answers nobody while it is down`,
-  state: () => 'No machine was taken down.',
+  title: ({ name }) => `${name} is the only etcd member: the Kubernetes API is unavailable while it is down`,
+  state: () => 'No machine was shut down.',
   remedy: () =>
-    'Run the same command with --outage REASON, at a time when that hurts nobody; or add control planes first (rackwright node add).',
+    'Run the same command with --outage REASON when downtime is acceptable, or add control planes first (rackwright node add).',
 });
 
 /**
- * Why this member of etcd may not go down for a while, in words; `undefined` when it may. Without it the healthy voters have to be
- * a majority of all voters: 3 of 3, 4 of 5. Talos' own upgrade call of 1.13 and newer asks nobody.
+ * Returns why this etcd member must not stop, or `undefined` if it may. The remaining healthy voters must form a
+ * quorum, and no member may report a problem. `isTransient` means that waiting may help. The upgrade API of Talos 1.13
+ * and later does not check quorum itself.
  */
 export function reasonNotToStop(
   { members, problems }: EtcdCluster,
   name: string,
 ): { readonly reason: string; readonly isTransient: boolean } | undefined {
   if (members.length === 0)
-    return { reason: `nobody says who is a member of etcd: ${problems.join('; ')}`, isTransient: true };
+    return { reason: `the etcd member list is unavailable: ${problems.join('; ')}`, isTransient: true };
   const learner = members.find(({ isLearner }) => isLearner);
   if (learner !== undefined) return { reason: `${learner.hostname} is still joining etcd`, isTransient: true };
   const majority = Math.floor(members.length / 2) + 1;
@@ -44,14 +46,14 @@ export function reasonNotToStop(
     .map(({ hostname }) => hostname);
   if (ill.length === 0) {
     return {
-      reason: `etcd has ${members.length === 1 ? 'one member' : `${members.length} members`}, and would stand still without it`,
+      reason: `etcd has ${plural(members.length, 'member')} and would lose quorum without this one`,
       isTransient: false,
     };
   }
-  const [problem = 'they say nothing of themselves'] = problems;
+  const [problem = 'no status reported'] = problems;
   const areIll = `${ill.join(', ')} ${ill.length === 1 ? 'is' : 'are'} not healthy`;
   return {
-    reason: `${areIll}, and etcd needs ${majority} of ${members.length} members: ${problem}`,
+    reason: `${areIll}, and quorum requires ${majority} of ${members.length} members: ${problem}`,
     isTransient: true,
   };
 }
@@ -62,13 +64,13 @@ export interface EtcdMajority extends Pick<Allowances, 'outageBecause'> {
 }
 
 /**
- * etcd keeps its majority while this control plane is down. Never overridden; but an etcd of one member has no other whose data could
- * part from its own, and may stand still for a reason that the operator gives.
+ * Requires etcd to keep quorum while this control plane is down. It cannot be overridden, with one exception: a
+ * single-member etcd cannot diverge from another member, so it may stop if the operator gives a reason with `--outage`.
  */
 export const etcdMajorityGate = ({ name, askEtcd, outageBecause }: EtcdMajority): Gate => ({
   id: 'etcd-majority',
-  title: 'etcd keeps its majority while a control plane is down',
-  hint: 'rackwright recover tells what ails a member, and what mends it.',
+  title: 'etcd keeps quorum while a control plane is down',
+  hint: 'Run rackwright recover to diagnose and repair the member.',
   isFinal: true,
   async check(_found, signal) {
     const cluster = await askEtcd(signal);

@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { reasonNotToStop } from './etcd-majority-gate.ts';
 
-/** What a member of etcd can be; `full` votes, and raises an alarm. */
+/** The states of an etcd member. A `full` member votes and raises an alarm. */
 const states = ['well', 'stopped', 'learner', 'full'] as const;
 type State = (typeof states)[number];
 
-/** Every cluster of so many members. Who of two in the same state comes first makes no difference. */
+/** Generates every cluster of this size, ignoring the order of members that are in the same state. */
 const clustersOf = (count: number, from = 0): readonly (readonly State[])[] =>
   count === 0
     ? [[]]
     : states.slice(from).flatMap((state, at) => clustersOf(count - 1, from + at).map((rest) => [state, ...rest]));
 
-/** An election as raft holds it: every voter that runs gives its vote, and more have to vote than do not. */
+/** Models a Raft election: every running voter votes, and a majority of all voters is required. */
 function electsLeader(members: readonly State[], gone?: number): boolean {
   const voters = members.flatMap((state, at) => (state === 'learner' ? [] : [{ state, at }]));
   const votes = voters.filter(({ state, at }) => state !== 'stopped' && at !== gone).length;
@@ -22,7 +22,7 @@ function electsLeader(members: readonly State[], gone?: number): boolean {
 const entryOf = (at: number) =>
   ({ name: `cp-${at + 1}`, role: 'controlplane', address: `10.0.0.${at + 1}`, disk: { serial: `${at}` } }) as const;
 
-/** What Talos answers for the members of such a cluster. */
+/** The Talos API responses for the members of such a cluster. */
 const answering =
   (members: readonly State[]): AskTalos =>
   async ({ name }, use) => {
@@ -33,7 +33,9 @@ const answering =
       return answer as never;
     };
     const listed = members.map((state, at) => ({
-      ...{ id: BigInt(at + 1), hostname: entryOf(at).name, peerUrls: [`https://${entryOf(at).address}:2380`] },
+      id: BigInt(at + 1),
+      hostname: entryOf(at).name,
+      peerUrls: [`https://${entryOf(at).address}:2380`],
       isLearner: state === 'learner',
     }));
     const alarms = members.flatMap((state, at) =>
@@ -47,9 +49,9 @@ const answering =
     });
   };
 
-describe('a member of etcd may go down', () => {
+describe('an etcd member may stop', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])(
-    'of %i when all are well and can elect a leader without it, and in no other state of theirs',
+    'in a cluster of %i only if all members are healthy and can elect a leader without it',
     async (count) => {
       const { signal } = new AbortController();
       const entries = Array.from({ length: count }, (_, at) => entryOf(at));
@@ -60,7 +62,7 @@ describe('a member of etcd may go down', () => {
           const refusal = reasonNotToStop(cluster, name);
           const told = `${name} of ${members.join(', ')}: ${refusal?.reason}`;
           expect(refusal === undefined, told).toBe(areWell && electsLeader(members, gone));
-          // Nobody waits for what cannot come, and nobody gives up what can.
+          // A refusal is transient exactly when waiting can help.
           if (areWell && refusal !== undefined) expect(refusal.isTransient, told).toBe(false);
           if (refusal?.isTransient === false) expect(count, told).toBeLessThan(3);
         }

@@ -19,8 +19,8 @@ const finalOf = (role: string) =>
     .filter(({ isFinal }) => isFinal)
     .map(({ id }) => id);
 
-describe('the table of gates', () => {
-  it('lets no reason count against the majority of etcd, a second control plane, a broken way back, the only copy or another writer', () => {
+describe('goingDownGates', () => {
+  it('cannot be overridden for DRBD, the boot entry, etcd quorum, a second control plane or the cluster lock', () => {
     expect(finalOf('controlplane')).toEqual([
       'drbd',
       'boot-entry',

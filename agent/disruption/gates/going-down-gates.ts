@@ -21,15 +21,18 @@ export interface GoingDownDeps {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
 }
 
-/** What a machine says of itself right before it goes down. */
+/** What a machine reports right before it goes down. */
 export interface GoingDown {
   readonly observation: TalosObservation;
   readonly entries: BootEntries;
-  /** Another system was written by us and waits for its boot. */
+  /** This upgrade wrote a new image, which has not been booted yet. */
   readonly isWritten: boolean;
 }
 
-/** The table of what has to hold when a machine of a running cluster goes down for a while and comes back; asked in this order. `beside`: those that go down with it, itself among them. */
+/**
+ * The gates that must pass before a node of a running cluster goes down temporarily, in evaluation order. `beside`
+ * lists all nodes that go down together, including this one.
+ */
 export function goingDownGates(
   { name, role }: MachineSpec,
   { spec, cluster: { kube }, claim, askEtcd, clock }: GoingDownDeps,
@@ -38,7 +41,8 @@ export function goingDownGates(
 ): readonly Gate<GoingDown>[] {
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane').map((entry) => entry.name);
   return [
-    // It looks for half a minute: what the others say has to be fresh when the machine goes down.
+    // First, because it polls for half a minute, and the results of the other gates must be fresh when the node goes
+    // down.
     drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause }),
     bootEntryGate(name),
     ...(role === 'controlplane'

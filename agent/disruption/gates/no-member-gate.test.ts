@@ -6,11 +6,8 @@ it.each([
   ['wait', ['cp-1', 'cp-2', 'cp-3'], []],
   ['wait', ['cp-1', 'cp-3'], ['etcd on cp-3 knows no leader']],
   ['wait', [], []],
-])(
-  'answers %s for the data of cp-2 while etcd has the members %j and the problems %j',
-  async (kind, names, problems) => {
-    const members = names.map((hostname) => ({ id: 1n, hostname, isLearner: false, isHealthy: true, isTold: true }));
-    const gate = noMemberGate('cp-2', async () => ({ members, problems, doubts: [] }));
-    expect(await gate.check(undefined, new AbortController().signal)).toMatchObject({ kind });
-  },
-);
+])('returns %s for wiping cp-2 when etcd has the members %j and the problems %j', async (kind, names, problems) => {
+  const members = names.map((hostname) => ({ id: 1n, hostname, isLearner: false, isHealthy: true, isTold: true }));
+  const gate = noMemberGate('cp-2', async () => ({ members, problems, doubts: [] }));
+  expect(await gate.check(undefined, new AbortController().signal)).toMatchObject({ kind });
+});

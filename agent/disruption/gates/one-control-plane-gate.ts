@@ -2,11 +2,11 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { reasonToStay } from './workloads/neighbours-gate.ts';
 
-/** No other control plane is away while this one goes down, whatever the operator says of other nodes. */
+/** Requires all other control planes to be Ready. Unlike the gate for other nodes, it cannot be overridden. */
 export const oneControlPlaneGate = (name: string, controlPlanes: readonly string[], kube: UseKube): Gate => ({
   id: 'one-control-plane',
-  title: 'One control plane is down at a time',
-  hint: 'If the other one does not come back by itself, rackwright recover tells why, and what brings it back.',
+  title: 'Only one control plane is down at a time',
+  hint: 'If the other control plane does not come back, run rackwright recover to diagnose and repair it.',
   isFinal: true,
   check: (_found, signal) =>
     kube(async (client) => {

@@ -27,17 +27,17 @@ function ask(where: Parameters<typeof daemonSetsGate>[0], ...pods: ReturnType<ty
   );
 }
 
-describe('pods were sent to a node that was Ready, and had no network yet', () => {
-  it('a node gets pods again when its own DaemonSets are ready', async () => {
+describe('daemonSetsGate', () => {
+  it("holds an uncordon until the node's own DaemonSet pods are ready", async () => {
     expect(await ask({ on: 'a' }, pod('a', 'False'))).toEqual(wait('net/cilium on a is not ready'));
     expect(await ask({ on: 'a' }, pod('a', 'True'), pod('a', 'False', 'Job'), pod('b', 'False'))).toEqual(pass);
   });
 
-  it('the only node that takes pods gets them at once: its DaemonSets may wait for one of them', async () => {
+  it('passes at once for the only schedulable node, whose DaemonSets may depend on a pending pod', async () => {
     expect(await ask({ on: 'b' }, pod('b', 'False'))).toEqual(pass);
   });
 
-  it('a node is emptied when those of the nodes are ready that take its pods', async () => {
+  it('holds a drain until the DaemonSet pods of the receiving nodes are ready', async () => {
     expect(await ask({ beside: ['a'] }, pod('b', 'False'))).toEqual(wait('net/cilium on b is not ready'));
     expect(await ask({ beside: ['a'] }, pod('a', 'False'), pod('dead', 'False'))).toEqual(pass);
   });

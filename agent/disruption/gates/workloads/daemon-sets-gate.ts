@@ -1,5 +1,6 @@
 import { dig, digList, isCordoned, type KubeObject, nodeReadiness } from '../../../../cluster/index.ts';
 import { type Gate, type GateAnswer, pass, wait } from '../../../../core/plan/gate.ts';
+import { plural } from '../../../../core/values/plural.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { ownersOf, type Pod, podName } from '../../drain/pod.ts';
 import { filterOnce } from './filter-once.ts';
@@ -18,21 +19,23 @@ const takesPods = (node: KubeObject): boolean =>
 function judge(missed: readonly Pod[]): GateAnswer {
   const [first, ...others] = missed;
   if (first === undefined) return pass;
-  const more = others.length === 0 ? '' : `, nor are ${others.length} other pods of DaemonSets`;
+  const more = others.length === 0 ? '' : ` (and ${plural(others.length, 'other DaemonSet pod')})`;
   return wait(`${podName(first)} on ${first.spec?.nodeName ?? 'no node'} is not ready${more}`);
 }
 
 /**
- * A node calls itself Ready before its network and storage are, which are pods of DaemonSets. `on`: those of one node, before it gets pods
- * again. `beside`: those of all nodes but these, which are to give their pods away; a node that is not Ready is a matter of `neighbours`.
+ * Requires DaemonSet pods to be ready, because a node reports Ready before its CNI and storage pods are.
+ * `on`: checks the pods of one node, before it is uncordoned.
+ * `beside`: checks the pods of all nodes except these, which are about to be drained. NotReady nodes are left to the
+ * `neighbours` gate.
  */
 export const daemonSetsGate = (
   where: { readonly on: string } | { readonly beside: readonly string[] },
   kube: UseKube,
 ): Gate => ({
   id: 'daemon-sets',
-  title: 'Pods of DaemonSets are ready wherever other pods are to go',
-  hint: 'kubectl describe pod tells why that one is not ready.',
+  title: 'DaemonSet pods are ready on the nodes that will receive pods',
+  hint: 'Run kubectl describe pod to see why the pod is not ready.',
   check: (_found, signal) =>
     kube(async (client) => {
       const isOwn = 'on' in where;
@@ -43,7 +46,7 @@ export const daemonSetsGate = (
       const takers = new Set(nodes.filter(takesPods).map(({ metadata }) => metadata.name)).difference(
         new Set(isOwn ? [where.on] : where.beside),
       );
-      // Its DaemonSets may wait for a controller that has no other node to run on.
+      // On the only schedulable node, DaemonSets may be waiting for a controller that has nowhere else to run.
       if (isOwn) return takers.size === 0 ? pass : judge(missed);
       return judge(missed.filter(({ spec }) => takers.has(spec?.nodeName ?? '')));
     }),

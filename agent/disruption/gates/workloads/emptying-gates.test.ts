@@ -10,36 +10,38 @@ function ask(kind: string, ...statuses: readonly object[]) {
   return askGates(gates, undefined, new AbortController().signal);
 }
 
-describe('the next machine went down while storage still made up for the last one', () => {
-  it('none is emptied before Ceph says that it is well', async () => {
+describe('otherStorageGate', () => {
+  it('waits until Ceph reports HEALTH_OK', async () => {
     const warning = { ceph: { health: 'HEALTH_WARN', details: { PG_DEGRADED: {}, OSD_DOWN: {} } } };
-    expect(await ask('CephCluster', warning)).toEqual(wait('Ceph one-0 is HEALTH_WARN (PG_DEGRADED, OSD_DOWN)'));
-    expect(await ask('CephCluster', {})).toEqual(wait('Ceph one-0 is of unknown health'));
+    expect(await ask('CephCluster', warning)).toEqual(wait('CephCluster one-0 is HEALTH_WARN (PG_DEGRADED, OSD_DOWN)'));
+    expect(await ask('CephCluster', {})).toEqual(wait('CephCluster one-0 is of unknown health'));
     expect(await ask('CephCluster', { ceph: { health: 'HEALTH_OK' } })).toMatchObject(pass);
   });
 
-  it('nor while a volume of Longhorn lacks a replica; one that is not attached holds nobody up', async () => {
+  it('waits for a degraded Longhorn volume, and ignores a detached one', async () => {
     const volumes = (...all: string[]) => ask('Volume', ...all.map((robustness) => ({ robustness })));
     expect(await volumes('healthy', 'degraded', 'faulted')).toEqual(
-      wait('the Longhorn volume one-1 is degraded, and 1 more are not well'),
+      wait('Longhorn volume one-1 is degraded (and 1 more unhealthy)'),
     );
     expect(await volumes('healthy', 'unknown')).toMatchObject(pass);
   });
 });
 
-describe('a Helm release was rolled back, because its new pods were evicted while it waited for them', () => {
+describe('rolloutGate', () => {
   const release = (status: string, reason: string) => ({ conditions: [{ type: 'Ready', status, reason }] });
 
-  it('no machine is emptied in the middle of one', async () => {
-    expect(await ask('HelmRelease', release('Unknown', 'Progressing'))).toEqual(wait('Flux is rolling out shop/one-0'));
+  it('waits while a HelmRelease is progressing', async () => {
+    expect(await ask('HelmRelease', release('Unknown', 'Progressing'))).toEqual(
+      wait('HelmRelease rollout in progress: shop/one-0'),
+    );
   });
 
-  it('one that is done, or has failed, holds nobody up', async () => {
+  it('passes for a HelmRelease that is ready or has failed', async () => {
     const ended = [release('True', 'InstallSucceeded'), release('False', 'UpgradeFailed')];
     expect(await ask('HelmRelease', ...ended)).toMatchObject(pass);
   });
 });
 
-it('each of them says where to look while it waits', () => {
+it('every drain gate gives a hint while it waits', () => {
   expect(emptyingGates([], undefined as never).filter(({ hint }) => hint === undefined)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { neighboursGate } from './neighbours-gate.ts';
 import { otherStorageGate } from './other-storage-gate.ts';
 import { rolloutGate } from './rollout-gate.ts';
 
-/** The table of what has to hold before pods are sent away from these machines; asked in this order. */
+/** The gates that must pass before these nodes are drained, in evaluation order. */
 export const emptyingGates = (beside: readonly string[], kube: UseKube): readonly Gate[] => [
   neighboursGate(beside, kube),
   daemonSetsGate({ beside }, kube),

@@ -1,4 +1,7 @@
-/** A filter that goes through each list once: the gates of a thousand machines are handed the same list of all nodes, or of all pods. */
+/**
+ * Returns a filter that caches its result per list, because the gates of a thousand machines all receive the same list
+ * of nodes or pods.
+ */
 export function filterOnce<T>(isWanted: (one: T) => boolean): (all: readonly T[]) => readonly T[] {
   const filtered = new WeakMap<readonly T[], readonly T[]>();
   return (all) => {

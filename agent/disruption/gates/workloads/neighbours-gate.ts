@@ -5,7 +5,7 @@ import { filterOnce } from './filter-once.ts';
 
 const notReady = filterOnce((node: KubeObject) => nodeReadiness(node).kind !== 'ready');
 
-/** Why these machines may not go down: who is away already, in words. */
+/** Returns why these nodes must not go down (the other nodes that are NotReady), or `undefined` if they may. */
 export function reasonToStay(nodes: readonly KubeObject[], going: readonly string[]): string | undefined {
   const away = notReady(nodes)
     .filter(({ metadata }) => !going.includes(metadata.name))
@@ -16,11 +16,11 @@ export function reasonToStay(nodes: readonly KubeObject[], going: readonly strin
   return away.length === 0 ? undefined : away.join('; ');
 }
 
-/** Every node is Ready but those that go down together: pods that leave them have somewhere to go. */
+/** Requires every node to be Ready except those that go down together, so that evicted pods can be rescheduled. */
 export const neighboursGate = (going: readonly string[], kube: UseKube): Gate => ({
   id: 'neighbours',
   title: 'All other nodes are Ready',
-  hint: 'If that node does not come back by itself, rackwright recover tells why, and what brings it back.',
+  hint: 'If the node does not come back, run rackwright recover to diagnose and repair it.',
   check: (_found, signal) =>
     kube(async (client) => {
       const reason = reasonToStay(await client.list('v1', 'Node', undefined, signal), going);

@@ -2,32 +2,41 @@ import { dig, digText, type KubeObject } from '../../../../cluster/index.ts';
 import { type Gate, pass, wait } from '../../../../core/plan/gate.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 
-/** Storage that replicates and that we do not set up, a row each: what its operator writes into Kubernetes, and what is wrong by that. */
+/**
+ * Replicated storage systems that Rackwright does not install: the resource that each operator maintains, and how to
+ * read problems from it.
+ */
 const systems = [
   { apiVersion: 'ceph.rook.io/v1', kind: 'CephCluster', troubleOf: cephTrouble },
   { apiVersion: 'longhorn.io/v1beta2', kind: 'Volume', troubleOf: longhornTrouble },
 ] as const;
 
-/** Rook copies `ceph status` there about once a minute; before the first time nothing is known, and that is not well. */
+/**
+ * Rook copies `ceph status` into the resource about once a minute. Until the first copy the health is unknown, which
+ * counts as a problem.
+ */
 function cephTrouble(cluster: KubeObject): string | undefined {
   const health = digText(cluster, 'status', 'ceph', 'health') ?? 'of unknown health';
   if (health === 'HEALTH_OK') return undefined;
   const checks = Object.keys(dig(cluster, 'status', 'ceph', 'details') ?? {});
-  return `Ceph ${cluster.metadata.name} is ${health}${checks.length === 0 ? '' : ` (${checks.join(', ')})`}`;
+  return `CephCluster ${cluster.metadata.name} is ${health}${checks.length === 0 ? '' : ` (${checks.join(', ')})`}`;
 }
 
-/** One that nobody has attached is `unknown`, and needs none of its replicas. */
+/** A detached volume has the robustness `unknown` and needs none of its replicas. */
 function longhornTrouble(volume: KubeObject): string | undefined {
   const robustness = digText(volume, 'status', 'robustness');
   const isIll = robustness === 'degraded' || robustness === 'faulted';
-  return isIll ? `the Longhorn volume ${volume.metadata.name} is ${robustness}` : undefined;
+  return isIll ? `Longhorn volume ${volume.metadata.name} is ${robustness}` : undefined;
 }
 
-/** Ceph and Longhorn have made up for the last machine that was away before the next one goes. Passes where there is neither. */
+/**
+ * Requires Ceph and Longhorn to have recovered from the previous node's downtime before the next node goes down. Passes
+ * if neither is installed.
+ */
 export const otherStorageGate = (kube: UseKube): Gate => ({
   id: 'other-storage',
-  title: 'Ceph and Longhorn, where they run, have all their copies',
-  hint: 'ceph status, or kubectl get volumes.longhorn.io -A, shows how far they are.',
+  title: 'Ceph and Longhorn, if installed, have all their replicas',
+  hint: 'Run ceph status or kubectl get volumes.longhorn.io -A to see the recovery progress.',
   check: (_found, signal) =>
     kube(async (client) => {
       const troubles: string[] = [];
@@ -37,6 +46,6 @@ export const otherStorageGate = (kube: UseKube): Gate => ({
         );
       const [first, ...others] = troubles;
       if (first === undefined) return pass;
-      return wait(others.length === 0 ? first : `${first}, and ${others.length} more are not well`);
+      return wait(others.length === 0 ? first : `${first} (and ${others.length} more unhealthy)`);
     }),
 });
