@@ -24,7 +24,7 @@ import { emptyingGates } from '../disruption/gates/workloads/emptying-gates.ts';
 import { failedUpgradeGate } from './talos/steps/failed-upgrade-gate.ts';
 import { machineWellGate } from './talos/steps/machine-well-gate.ts';
 
-/** The gate of volumes looks for 25 seconds. */
+/** Must exceed the 25 s for which the DRBD gate polls. */
 const patience: Millis = minutes(1);
 
 interface UpgradeCheck {
@@ -35,8 +35,9 @@ interface UpgradeCheck {
 }
 
 /**
- * Asks for each machine of the cluster all gates that an upgrade asks right before it takes the machine down, the worst answer first.
- * Takes no lock, changes nothing, and works beside a run. Faults: `installer/no-secrets`, and those of journals that cannot be opened.
+ * Evaluates, for each machine, every gate that an upgrade evaluates before taking it down, and returns the worst
+ * results first. It takes no lock, changes nothing, and can run alongside another command. Faults:
+ * `installer/no-secrets`, and those of opening the journal.
  */
 export async function checkUpgrade(
   { spec, secrets, accessFiles, stateDirectory }: UpgradeCheck,

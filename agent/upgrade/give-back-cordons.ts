@@ -8,7 +8,9 @@ import { drainStepId } from '../disruption/drain/drain-node.ts';
 
 const patience: Millis = seconds(20);
 
-/** A drain that did not get to its end leaves its machine as it was: nothing was changed, and pods may come back. */
+/**
+ * Wraps a job so that nodes that were only cordoned or drained, and otherwise unchanged, are uncordoned when it ends.
+ */
 export const giveBackCordons = (job: RackJob): RackJob => ({
   ...job,
   work: async (rack) => {
@@ -20,7 +22,10 @@ export const giveBackCordons = (job: RackJob): RackJob => ({
   },
 });
 
-/** Whether a machine was only emptied. One that was told to go down gets pods again when it was seen healthy, and by nothing else. */
+/**
+ * Whether a machine was only cordoned or drained. Once it was asked to go down, it is uncordoned only after it has been
+ * seen healthy.
+ */
 function isOnlyEmptied({ journal }: Pick<OpenRack, 'journal'>, name: string): boolean {
   const emptying = [cordonStepId(name), drainStepId(name)];
   const goingDown = [upgradeStepId(name), settingsStepId(name), rollbackStepId(name)];
@@ -32,13 +37,13 @@ async function uncordonUntouched(rack: OpenRack): Promise<void> {
   const signal = AbortSignal.timeout(patience);
   await rack.cluster
     .kube(async (client) => {
-      // The upgrade of somebody else needs its own.
+      // Leave the cordons alone while another operation holds the cluster lock.
       if ((await rack.claim.gate.check(undefined, signal)).kind !== 'pass') return;
       for (const node of await cordonedNodes(client, signal)) {
         const { name } = node.metadata;
         if (failureOf(node) === undefined && isOnlyEmptied(rack, name)) await uncordon(client, name, signal);
       }
     })
-    // What is left over is taken back by the next run.
+    // The next run removes any remaining cordons.
     .catch(() => undefined);
 }

@@ -9,17 +9,17 @@ import { renderUpgradePlan, type UpgradePlanFile } from './upgrade-plan-file.ts'
 const notAsPlanned = defineFault<{ path: string; changes: readonly string[] }>('agent/not-as-planned', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path, changes }) => `${path} is not good any more: ${changes.join('; ')}`,
-  state: () => 'Nothing that is in it was begun by this run.',
-  remedy: () => 'Look whether that is right, and make a new plan: rackwright plan upgrade RACK.yaml',
+  title: ({ path, changes }) => `The plan ${path} is out of date: ${changes.join('; ')}`,
+  state: () => 'This run did not start any step of it.',
+  remedy: () => 'Check that these changes are expected, then create a new plan: rackwright plan upgrade RACK.yaml',
 });
 
-/** Of what the rack file comes to with its patches; its comments may change. */
+/** Digest of the parsed rack file with its patches. Comments do not affect it. */
 const digestOfSpec = (spec: RackSpec): Promise<string> => sha256Hex(JSON.stringify(spec));
 
 type Judge = Pick<RackOptions, 'judgePlan'>;
 
-/** Keeps each plan of a run in a file, for `ensureKept`. */
+/** Saves each plan of a run to a file, for `ensureKept`. */
 export function keepPlans(
   {
     path,
@@ -43,26 +43,27 @@ export function keepPlans(
         /\.ya?ml$/.test(path) ? 'yaml' : 'json',
       );
       await files.writeAtomically(path, text, 0o600);
-      emit({ type: 'file.written', path, what: 'the plan' });
+      emit({ type: 'file.written', path, what: 'plan file' });
     },
   };
 }
 
-/** Lets a run do what is in the file and nothing else. Fault `agent/not-as-planned`. */
+/** Restricts a run to what the saved plan contains. Fault `agent/not-as-planned`. */
 export function ensureKept(path: string, file: UpgradePlanFile, { rackFile }: Pick<RackOptions, 'rackFile'>): Judge {
   const left = [...file.plans];
   return {
     async judgePlan(plan) {
       const isSame = (await digestOfSpec(rackFile.spec)) === file.rackFile.sha256;
-      const changes = isSame ? changesSince(left.shift(), plan) : [`${file.rackFile.path} says something else`];
+      const changes = isSame ? changesSince(left.shift(), plan) : [`${file.rackFile.path} has changed`];
       if (changes.length > 0) throw notAsPlanned({ path, changes });
     },
   };
 }
 
 /**
- * Why a plan that was kept is not the one that would be run now, a sentence each: another machine has the name, or something is to be
- * changed that was not planned, or from another state. What is done already is no reason: a run that was killed goes on.
+ * Lists how the current plan deviates from the saved one: a name belongs to another machine, or a change was not
+ * planned or starts from another state. Changes that are already done are not deviations, so an interrupted run can
+ * resume.
  */
 export const changesSince = (planned: PlanView | undefined, now: PlanView): readonly string[] =>
   now.machines.flatMap((machine) => {
@@ -77,7 +78,7 @@ export const changesSince = (planned: PlanView | undefined, now: PlanView): read
       .filter((change) => !known.has(JSON.stringify(wordsOf(change))))
       .map(
         ({ path, before: runs = 'nothing', after = 'nothing' }) =>
-          `${name}: ${path} is ${runs} now, to become ${after}`,
+          `${name}: ${path} is now ${runs} and would become ${after}`,
       );
   });
 

@@ -18,15 +18,15 @@ const jobs: Readonly<Record<UpgradePart, (options: UpgradeOptions & KubernetesOp
 
 type Options = UpgradeOptions & KubernetesOptions & { readonly parts: readonly UpgradePart[] };
 
-/** Brings the machines of a cluster to their rack file, one after another. Never throws. */
+/** Upgrades the machines of a cluster to match the rack file. Never throws. */
 export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(given, ports, (options) => {
-    // Only a new Talos has an installer to fetch.
+    // `--stage` applies only to Talos, the only part with an installer to pre-pull.
     const parts = options.isStaged ? options.parts.filter((part) => part === 'os') : options.parts;
     return giveBackCordons(inTurn({ ...options, parts }));
   });
 
-/** Each is shown and asked for by itself, and begins when all before it are done. */
+/** Runs the parts in sequence. Each has its own plan and confirmation prompt. */
 const inTurn = (options: Options): RackJob => ({
   async steps(rack) {
     const { only, pace, rackFile, parts } = options;
@@ -46,7 +46,7 @@ const inTurn = (options: Options): RackJob => ({
   },
 });
 
-/** What was done, or else how much there is to do. */
+/** Combines the outcomes of the parts: what was done, or else the number of pending steps. */
 function sumOf(outcomes: readonly RunOutcome[]): RunOutcome {
   const done = outcomes.filter((outcome) => outcome.kind === 'done');
   if (done.length > 0) return { kind: 'done', what: done.map(({ what }) => what).join('; ') };

@@ -4,13 +4,16 @@ import type { RackOptions } from '../../rack/run/open-rack.ts';
 import type { UpgradePolicy } from './upgrade-policy.ts';
 
 export interface UpgradeOptions extends RackOptions, UpgradePolicy {
-  /** Names in the rack file; none: all machines. */
+  /** Machine names from the rack file. Empty means all machines. */
   readonly only: readonly string[];
-  /** Only fetch what the upgrade needs, and touch no machine otherwise. */
+  /** `--stage`: only pre-pull the installer. */
   readonly isStaged: boolean;
-  /** Releases on the way to one that is more than a minor ahead; absent: such a way is refused. */
+  /**
+   * `--through`: the intermediate releases for a target more than one minor ahead. If absent, such an upgrade is
+   * refused.
+   */
   readonly through: readonly string[] | undefined;
   readonly approval: Approval;
-  /** How long machines may take to answer before the plan is made. */
+  /** How long to wait for machines to respond before planning. */
   readonly answerTimeout: Millis;
 }

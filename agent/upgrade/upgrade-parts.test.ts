@@ -3,7 +3,7 @@ import type { KubeClient } from '../../cluster/index.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { orderParts, upgradeParts } from './upgrade-parts.ts';
 
-/** A cluster whose nodes run this Kubernetes, and whose rack file wants Talos v1.14. */
+/** A cluster whose nodes run this Kubernetes version, and whose rack file specifies Talos v1.14. */
 const rackWith = (kubeletVersion: string) => {
   const kube = { list: async () => [{ metadata: { name: 'node-1' }, status: { nodeInfo: { kubeletVersion } } }] };
   return {
@@ -16,6 +16,6 @@ const rackWith = (kubeletVersion: string) => {
 it.each([
   { runs: 'v1.32.4', order: ['os', 'kubernetes', 'config'] },
   { runs: 'v1.31.9', order: ['kubernetes', 'os', 'config'] },
-])('a new Talos goes first unless it does not start with the Kubernetes that runs: $runs', async ({ runs, order }) => {
+])('upgrades Talos first unless it does not support the running Kubernetes: $runs', async ({ runs, order }) => {
   expect(await orderParts(upgradeParts, rackWith(runs))).toEqual(order);
 });

@@ -6,17 +6,17 @@ import { planEdited, planUnreadable } from '../../installer/plan-file/plan-file-
 
 const head = { apiVersion: 'rackwright.dev/v1alpha1', kind: 'UpgradePlan' } as const;
 
-/** The plan of an upgrade, kept for later. It holds no secret. */
+/** A saved upgrade plan. It contains no secrets. */
 export interface UpgradePlanFile {
   readonly apiVersion: typeof head.apiVersion;
   readonly kind: typeof head.kind;
-  /** When it was made, ISO 8601. */
+  /** Creation time, ISO 8601. */
   readonly made: string;
-  /** The rack file: its absolute path, and SHA-256 of what it comes to with the files that it names. */
+  /** The rack file's absolute path, and the SHA-256 of its parsed content including the files that it references. */
   readonly rackFile: { readonly path: string; readonly sha256: string };
   /** The flags of the command that was planned. */
   readonly flags: Readonly<Record<string, unknown>>;
-  /** One of each part that the upgrade brings, in their order. */
+  /** One plan per upgrade part, in order. */
   readonly plans: readonly PlanView[];
 }
 
@@ -30,7 +30,7 @@ const content = z.strictObject({
   digest: z.string(),
 });
 
-/** Sealed by a digest over everything else in it: YAML for people, or JSON. */
+/** Renders the plan as YAML or JSON, with a digest over all other fields. */
 export async function renderUpgradePlan(
   file: Omit<UpgradePlanFile, 'apiVersion' | 'kind'>,
   form: 'json' | 'yaml',
@@ -40,7 +40,10 @@ export async function renderUpgradePlan(
   return form === 'json' ? `${JSON.stringify(sealed, undefined, 2)}\n` : stringify(sealed);
 }
 
-/** `undefined` when it is a plan of another kind, or none. Faults: `installer/plan-unreadable`, `installer/plan-edited`. */
+/**
+ * Parses a saved upgrade plan. Returns `undefined` if the text is not an UpgradePlan. Faults:
+ * `installer/plan-unreadable`, `installer/plan-edited`.
+ */
 export async function parseUpgradePlan(path: string, text: string): Promise<UpgradePlanFile | undefined> {
   let read: unknown;
   try {

@@ -26,13 +26,15 @@ import { type SettingsDeps, settingsDeps } from './settings-site.ts';
 import { settingsWays } from './settings-ways.ts';
 
 export interface SettingsOptions extends RackOptions, SettingsPolicy {
-  /** Names in the rack file; none: all machines. */
+  /** Machine names from the rack file. Empty means all machines. */
   readonly only: readonly string[];
   readonly approval: Approval;
   readonly answerTimeout: Millis;
 }
 
-/** Brings the settings of the rack file to the machines that run, beside the versions of Talos and Kubernetes. */
+/**
+ * Applies the rack file's machine config to running machines. Talos and Kubernetes versions are upgraded separately.
+ */
 export const bringAllSettings = (options: SettingsOptions): RackJob =>
   operate({
     async steps(rack) {
@@ -51,11 +53,11 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
       const early = outcomeOf(await rack.execute(lookPlan(deps, asked, { looks, timeout: options.answerTimeout })));
       if (early !== undefined) return { early };
       const ways = await settingsWays(rack, asked, looks);
-      const isWhole = only.length === 0 && rack.orders.standing().locked.size === 0;
-      const remember = rememberSettings(rack, broughtTo(machines, { isWhole }));
+      const isAllMachines = only.length === 0 && rack.orders.standing().locked.size === 0;
+      const remember = rememberSettings(rack, broughtTo(machines, { isAllMachines }));
       const steps = settingsPlan(ways, deps, options);
       const plan = [...steps, { ...remember, after: steps.slice(-1).map(({ id }) => id) }];
-      // Nobody is asked for what is so already; that it is so is remembered.
+      // Nothing to change, so there is no prompt; only record that the machines match the rack file.
       if (ways.length === 0 && !options.readOnly) await rack.execute([remember]);
       const view = await viewSettings(rack, { asked, looks, plan: ways.length === 0 ? [] : plan });
       return {
@@ -70,7 +72,7 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
             if (left.length > 0)
               options.emit({
                 type: 'plan.doubted',
-                reason: `Talos does not take back by itself on ${entry.name}: ${left.join('; ')}.`,
+                reason: `Talos cannot revert these changes automatically on ${entry.name}: ${left.join('; ')}.`,
               });
           }
           return undefined;
@@ -78,12 +80,12 @@ export const bringAllSettings = (options: SettingsOptions): RackJob =>
         ask: () => askApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `${ways.map(({ entry }) => entry.name).join(', ')} ${ways.length === 1 ? 'has' : 'have'} the settings of the rack file`,
+        done: `machine config applied to ${ways.map(({ entry }) => entry.name).join(', ')}`,
       };
     },
   });
 
-/** Every machine has said what it runs: then that is in `looks`. */
+/** Steps that read each machine's config into `looks`. */
 const lookPlan = (
   deps: SettingsDeps,
   machines: readonly MachineSpec[],
@@ -91,7 +93,7 @@ const lookPlan = (
 ): Plan =>
   machines.map((entry) => ({
     id: `answer/${entry.name}`,
-    title: `${entry.name} says what it runs`,
+    title: `Read the machine config of ${entry.name}`,
     machine: entry.name,
     after: [],
     timeout,

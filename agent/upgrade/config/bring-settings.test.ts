@@ -17,7 +17,7 @@ const patched = { ...healthySpec, patches: { all: [{ inline: { machine: { sysctl
 const unreachable = () => talosUnreachable({ at: '10.0.0.11:50000', call: 'Get', reason: 'no route to host' });
 const { signal } = new AbortController();
 
-/** A machine with these configs, and what it is sent. */
+/** A fake machine with these configs that records what it is sent. */
 function machineWith({ active = configOf(), kept = undefined as string | undefined, isLostBy = false, isLostTo = '' }) {
   const sent: string[] = [];
   let isLost = false;
@@ -39,7 +39,10 @@ function machineWith({ active = configOf(), kept = undefined as string | undefin
     },
   } as unknown as TalosClient;
   const deps = {
-    ...{ spec: patched, secrets, random, clock: new VirtualClock() },
+    spec: patched,
+    secrets,
+    random,
+    clock: new VirtualClock(),
     memory: { sentConfig: () => undefined },
     keepConfig: async () => void sent.push('remembered'),
     find: async () =>
@@ -53,7 +56,7 @@ function machineWith({ active = configOf(), kept = undefined as string | undefin
 }
 
 describe('bringSettings', () => {
-  it('tries a config before it is kept, and is done when the machine would boot with it', async () => {
+  it('applies a config in try mode first, and is done once it is persisted', async () => {
     const { sent, step } = machineWith({});
     await applyStep(step);
     expect(sent).toEqual(['remembered', 'TRY', 'NO_REBOOT']);
@@ -61,18 +64,18 @@ describe('bringSettings', () => {
   });
 
   it.each([
-    { who: 'nobody here', more: { isLostBy: true } },
-    { who: 'no other control plane', more: { isLostTo: 'peers' } },
-  ])('keeps no config with which $who reaches the machine', async ({ more }) => {
+    { who: 'this computer', more: { isLostBy: true } },
+    { who: 'the other control planes', more: { isLostTo: 'peers' } },
+  ])('does not persist a config that makes the machine unreachable from $who', async ({ more }) => {
     const { sent, step } = machineWith(more);
     await expect(applyStep(step)).rejects.toMatchObject({ code: 'agent/settings-reverted' });
     expect(sent).toEqual(['remembered', 'TRY']);
   });
 
-  it('never tries again what an earlier run has left on trial, and does not call it done', async () => {
+  it('neither repeats nor reports as done a try that an earlier run left open', async () => {
     const { sent, step } = machineWith({ active: configOf(patched), kept: configOf() });
     const past = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo', reason: 'tries its new settings' });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo', reason: 'new config is in try mode' });
     await applyStep(step, past);
     expect(sent).toEqual(['NO_REBOOT']);
   });

@@ -13,37 +13,38 @@ import type { SettingsDeps } from './settings-site.ts';
 const reverted = defineFault<{ name: string; why: string; isBack: boolean }>('agent/settings-reverted', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, why }) => `${name} would be lost with its new settings: ${why}`,
+  title: ({ name, why }) => `The new machine config makes ${name} unreachable: ${why}`,
   state: ({ name, isBack }) =>
     isBack
-      ? `${name} has taken the old ones back by itself, and answers with them. Machines that come after it were not touched.`
-      : `They were not confirmed, and ${name} should have taken the old ones back by itself; but it does not answer yet. Machines that come after it were not touched.`,
+      ? `${name} reverted to its previous config and is reachable. The remaining machines were not changed.`
+      : `The new config was not confirmed, so ${name} should have reverted to the previous one, but it is still unreachable. The remaining machines were not changed.`,
   remedy: ({ name, isBack }) =>
     isBack
-      ? 'Correct the rack file: rackwright diff names what it changes.'
-      : `Power ${name} off and on: it starts with the old ones. Then correct the rack file.`,
+      ? 'Correct the rack file. Run rackwright diff to see what it changes.'
+      : `Power-cycle ${name}; it will boot with the previous config. Then correct the rack file.`,
 });
 
-/** Talos takes a trial back after this time, unless it is confirmed. */
+/** Talos reverts a config applied in try mode after this time, unless it is confirmed. */
 const tryFor: Millis = minutes(2);
-/** A change of the network is in effect a while after Talos has answered: what is reached before is the old one. */
+/** A network change takes effect some time after Talos responds. An earlier probe would test the old network config. */
 const settleFor: Millis = seconds(10);
-/** Nothing is confirmed so late that Talos could take it back meanwhile. */
+/** The deadline for confirming, early enough that Talos cannot revert in the meantime. */
 const proveWithin: Millis = seconds(90);
 const lookEvery: Millis = seconds(2);
-/** For a machine to stop answering after it was told to boot. */
+/** How long a machine may keep responding after a reboot request. */
 const leaveWithin: Millis = minutes(5);
 
 export interface SettingsToBring extends SettingsLook {
-  /** It runs them, and would take them back. */
+  /** The machine runs the new config in try mode and would revert it. */
   readonly isOnTrial: boolean;
-  /** For the gate of boot entries: no new system was written. */
+  /** For the boot entry gate: no new image was written. */
   readonly isWritten: false;
 }
 
 /**
- * A machine has the settings of the rack file, and keeps them. What it takes on while it runs is tried first: Talos takes it back by
- * itself, unless the machine is still reached from all sides and we confirm it. For the rest it boots. Both may be done again.
+ * Applies and persists the rack file's machine config. Changes that need no reboot are applied in try mode first: Talos
+ * reverts them unless the machine stays reachable from all sides and the change is confirmed. Other changes are staged,
+ * and the machine is rebooted. Both paths are idempotent.
  */
 export function bringSettings(
   entry: MachineSpec,
@@ -53,7 +54,7 @@ export function bringSettings(
   const { name } = entry;
   return defineStep<SettingsToBring>({
     id: settingsStepId(name),
-    title: `${name} has the settings of the rack file`,
+    title: `Apply machine config to ${name}`,
     machine: name,
     after,
     timeout: minutes(30),
@@ -64,12 +65,14 @@ export function bringSettings(
       const { observation, config, kept } = look;
       const { bootMark } = observation;
       const settings = settingsIn(look.differences);
-      // After a boot a machine runs what it has kept.
+      // After a reboot, the running config is the persisted one.
       const isKept =
         !uncertain || (kept === undefined ? memory?.['bootMark'] !== bootMark : isSameConfig(kept, config, deps));
       if (settings.length === 0 && isKept) return done;
       const isOnTrial = settings.length === 0;
-      const reason = isOnTrial ? 'tries its new settings' : `lacks ${settings.map(({ what }) => what).join(', ')}`;
+      const reason = isOnTrial
+        ? 'new config is in try mode'
+        : `differs in ${settings.map(({ what }) => what).join(', ')}`;
       return todo(reason, { found: { ...look, isOnTrial, isWritten: false }, memory: { bootMark } });
     },
     async apply(found, signal) {
@@ -91,12 +94,12 @@ async function tryOut(
   const { clock, reach } = deps;
   const wanted = found.isOnTrial ? found.config : found.wanted;
   const begun = clock.monotonic();
-  // Talos may take what runs now for what it goes back to: what is tried already is not tried again.
+  // Do not repeat an open try: Talos could take the config being tried as the one to revert to.
   if (!found.isOnTrial)
     await reach(found.observation, (client) =>
       client.applyConfiguration({ config: wanted, mode: 'TRY', tryFor }, { signal }),
     ).catch((thrown: unknown) => {
-      // A config that cuts the machine off cuts off its answer, too.
+      // A config that disconnects the machine also cuts off the response.
       if (faultFrom(thrown).kind !== 'environment') throw thrown;
     });
   await clock.sleep(settleFor, signal);
@@ -104,7 +107,7 @@ async function tryOut(
     const why = await reasonToRevert(entry, wanted, deps, signal).catch((thrown: unknown) => faultFrom(thrown).message);
     if (clock.monotonic() - begun >= proveWithin) {
       const isBack = await waitForReturn(entry, found, deps, signal);
-      throw reverted({ name: entry.name, why: why ?? 'it took too long to reach it', isBack });
+      throw reverted({ name: entry.name, why: why ?? 'verifying connectivity took too long', isBack });
     }
     if (why === undefined) break;
     await clock.sleep(lookEvery, signal);
@@ -112,7 +115,7 @@ async function tryOut(
   await reach(entry, (client) => client.applyConfiguration({ config: wanted, mode: 'NO_REBOOT' }, { signal }));
 }
 
-/** Whether the machine runs again what it ran before; it is given the time of a trial for that. */
+/** Waits, for at most the try timeout, until the machine runs its previous config again. Returns whether it does. */
 async function waitForReturn(
   entry: MachineSpec,
   { config, isOnTrial }: SettingsToBring,
@@ -123,7 +126,7 @@ async function waitForReturn(
   const begun = clock.monotonic();
   const isBack = async () => {
     const now = await reach(await find(entry, signal), (client) => readConfig(client, { signal }));
-    // Who goes on with an earlier trial does not know what was before it.
+    // When resuming an earlier try, the previous config is unknown, so any other config counts as reverted.
     return now !== undefined && isSameConfig(now, config, deps) !== isOnTrial;
   };
   while (!signal.aborted && clock.monotonic() - begun < tryFor) {
@@ -144,7 +147,7 @@ async function boot(
     if (entry.role === 'controlplane') await handOver(client, signal);
     await client.reboot('DEFAULT', { signal });
   });
-  // The next look is to see the next boot, and not this one once more.
+  // Wait for the machine to go down, so that the next check sees the new boot.
   const told = clock.monotonic();
   const isThere = () =>
     find(entry, signal).then(

@@ -7,9 +7,9 @@ const change = (what: string, takes: Difference['takes'] = 'apply'): Difference 
 it.each([
   [change('machine.sysctls.vm.swappiness'), []],
   [change('LinkConfig eth0 mtu'), []],
-  [change('UserVolumeConfig data provisioning.minSize'), ['partitions and volumes that it makes']],
-  [change('machine.files[0].path', 'reboot'), ['files that it writes', 'what it boots for: machine.files[0].path']],
-  [change('cluster.inlineManifests[0].name'), ['objects in Kubernetes that it creates']],
-])('says before what Talos would not take back: %o', (difference, says) => {
+  [change('UserVolumeConfig data provisioning.minSize'), ['created partitions and volumes']],
+  [change('machine.files[0].path', 'reboot'), ['written files', 'changes that need a reboot (machine.files[0].path)']],
+  [change('cluster.inlineManifests[0].name'), ['created Kubernetes objects']],
+])('lists what Talos would not revert: %o', (difference, says) => {
   expect(irrevocableIn([difference])).toEqual(says);
 });

@@ -1,21 +1,23 @@
 import type { Difference } from '../../status/drift/difference.ts';
 
-/** What stays on a machine when its config is taken back: one row an idea. */
+/** The effects that remain after a machine config is reverted, by the config paths that cause them. */
 const staying: readonly { readonly what: RegExp; readonly says: string }[] = [
   {
     what: /^((User|Raw|Swap|Existing)?VolumeConfig|LVM\w+|RAID\w+|StoragePoolConfig)\b|^machine\.disks/,
-    says: 'partitions and volumes that it makes',
+    says: 'created partitions and volumes',
   },
   {
     what: /^cluster\.(inlineManifests|extraManifests)|^Kube\w*ManifestConfig\b/,
-    says: 'objects in Kubernetes that it creates',
+    says: 'created Kubernetes objects',
   },
-  { what: /^machine\.files|^EtcFileConfig\b/, says: 'files that it writes' },
+  { what: /^machine\.files|^EtcFileConfig\b/, says: 'written files' },
 ];
 
-/** What Talos would not undo by itself if these settings turned out to be bad, in words; nothing when it undoes all of them. */
+/**
+ * Describes the effects of these changes that Talos would not revert automatically. Empty if it reverts all of them.
+ */
 export function irrevocableIn(differences: readonly Difference[]): readonly string[] {
   const late = differences.filter(({ takes }) => takes === 'reboot').map(({ what }) => what);
   const left = staying.filter(({ what }) => differences.some((one) => what.test(one.what))).map(({ says }) => says);
-  return [...left, ...(late.length === 0 ? [] : [`what it boots for: ${late.join(', ')}`])];
+  return [...left, ...(late.length === 0 ? [] : [`changes that need a reboot (${late.join(', ')})`])];
 }

@@ -17,26 +17,30 @@ const codeOf = (differences: readonly Difference[], wish = { overwriteBecause: u
 
 describe('refusalOf', () => {
   it.each([
-    { what: 'what a machine takes on while it runs', differences: [change({})], code: undefined },
-    { what: 'what it boots for', differences: [change({ takes: 'reboot' })], code: undefined },
+    { what: 'a change that needs no reboot', differences: [change({})], code: undefined },
+    { what: 'a change that needs a reboot', differences: [change({ takes: 'reboot' })], code: undefined },
     {
-      what: 'what it has for life, beside others',
+      what: 'an immutable field together with other changes',
       differences: [forLife, change({})],
       code: 'agent/settings-for-life',
     },
     {
-      what: 'what only a newer Talos knows',
+      what: 'a field that needs a newer Talos',
       differences: [change({ takes: 'upgrade' })],
       code: 'agent/settings-too-new',
     },
-    { what: 'what somebody has changed on it', differences: [edited], code: 'agent/settings-edited' },
-    { what: 'what nobody remembers', differences: [change({ changedBy: 'unknown' })], code: 'agent/settings-edited' },
-    { what: 'nothing but an upgrade', differences: [change({ part: 'talos', takes: 'upgrade' })], code: undefined },
-  ])('of $what is $code', ({ differences, code }) => {
+    { what: 'a value edited on the machine', differences: [edited], code: 'agent/settings-edited' },
+    {
+      what: 'a value of unknown origin',
+      differences: [change({ changedBy: 'unknown' })],
+      code: 'agent/settings-edited',
+    },
+    { what: 'only a Talos upgrade', differences: [change({ part: 'talos', takes: 'upgrade' })], code: undefined },
+  ])('for $what is $code', ({ differences, code }) => {
     expect(codeOf(differences)).toBe(code);
   });
 
-  it('gives way to a reason, which the journal keeps', async () => {
+  it('passes when a reason is given, and records the reason', async () => {
     expect(codeOf([edited], reason)).toBeUndefined();
     const { signal } = new AbortController();
     expect(await editsGate('cp-1', reason).check({ differences: [edited] }, signal)).toMatchObject({

@@ -7,34 +7,35 @@ import { settingsIn } from './look-at-settings.ts';
 const needsInstall = defineFault<{ name: string; what: readonly string[] }>('agent/settings-for-life', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, what }) => `${name} cannot take on the rack file while it runs: ${what.join('; ')}`,
+  title: ({ name, what }) => `The rack file changes immutable fields of ${name}: ${what.join('; ')}`,
   state: ({ name }) => `${name} was not changed.`,
   remedy: ({ name }) =>
-    `Put the old values back; or take ${name} out and add it again (rackwright reset, rackwright node add). Others go on with --machine.`,
+    `Restore the previous values, or reinstall ${name} (rackwright reset, then rackwright node add). Use --machine to continue with the other machines.`,
 });
 
 const needsUpgrade = defineFault<{ name: string; what: readonly string[] }>('agent/settings-too-new', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, what }) => `The Talos of ${name} does not know all of its new settings: ${what.join(', ')}`,
+  title: ({ name, what }) =>
+    `The Talos version on ${name} does not support all of the new machine config: ${what.join(', ')}`,
   state: ({ name }) => `${name} was not changed.`,
-  remedy: () => 'Bring the new Talos first: rackwright upgrade --only os.',
+  remedy: () => 'Upgrade Talos first: rackwright upgrade --only os.',
 });
 
 const changedElsewhere = defineFault<{ name: string; what: readonly string[] }>('agent/settings-edited', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, what }) =>
-    `${name} has settings that Rackwright did not send, and the rack file would replace them: ${what.join(', ')}`,
+    `The rack file would overwrite values on ${name} that Rackwright did not apply: ${what.join(', ')}`,
   state: ({ name }) => `${name} was not changed.`,
   remedy: () =>
-    'Take over into the rack file what is to stay (patches), or replace it with --overwrite-edits REASON. rackwright diff shows both.',
+    'Copy the values to keep into the rack file (patches), or overwrite them with --overwrite-edits REASON. Run rackwright diff to compare.',
 });
 
-/** Where nobody remembers what was sent, somebody may have changed it. */
+/** Without a record of the last applied config, a difference may be a manual edit. */
 const isFromElsewhere = ({ changedBy }: Difference): boolean => changedBy !== 'rack-file';
 
-/** Why a machine may not take on its settings; `undefined` when it may. */
+/** Returns the fault that prevents applying these changes to a machine, or `undefined` if there is none. */
 export function refusalOf(
   name: string,
   differences: readonly Difference[],
@@ -44,26 +45,26 @@ export function refusalOf(
   const where = (isOne: (difference: Difference) => boolean) => settings.filter(isOne).map(({ what }) => what);
   const forLife = differences.filter(({ takes }) => takes === 'install');
   if (forLife.length > 0 && settings.length > 0)
-    return needsInstall({ name, what: forLife.map(({ what, because = '' }) => `${what}, for ${because}`) });
+    return needsInstall({ name, what: forLife.map(({ what, because = '' }) => `${what} (${because})`) });
   const tooNew = where(({ takes }) => takes === 'upgrade');
   if (tooNew.length > 0) return needsUpgrade({ name, what: tooNew });
   const edited = where(isFromElsewhere);
   return edited.length > 0 && overwriteBecause === undefined ? changedElsewhere({ name, what: edited }) : undefined;
 }
 
-/** Nothing that somebody has changed on a machine is replaced without a reason. */
+/** Requires a reason before values that were edited outside Rackwright are overwritten. */
 export const editsGate = (
   name: string,
   policy: Pick<SettingsPolicy, 'overwriteBecause'>,
 ): Gate<{ readonly differences: readonly Difference[] }> => ({
   id: 'edits',
-  title: 'Nobody has changed on a machine what the rack file would replace',
+  title: 'The rack file overwrites no manual edits of the machine config',
   async check({ differences }) {
     const refusal = refusalOf(name, differences, policy);
     if (refusal !== undefined) return stop(refusal);
     const edited = settingsIn(differences).filter(isFromElsewhere);
     if (edited.length === 0 || policy.overwriteBecause === undefined) return pass;
-    const says = `not sent from here: ${edited.map(({ what }) => what).join(', ')}`;
+    const says = `not applied by Rackwright: ${edited.map(({ what }) => what).join(', ')}`;
     return { kind: 'pass', overridden: [{ check: 'edits', says, reason: policy.overwriteBecause }] };
   },
 });

@@ -5,17 +5,20 @@ import type { Difference } from '../../status/drift/difference.ts';
 import { askTalos, readConfig } from '../../status/drift/read-running.ts';
 import type { SettingsDeps } from './settings-site.ts';
 
-/** A machine as it runs, beside what the rack file wants of it. */
+/** A machine's running config, compared with the rack file. */
 export interface SettingsLook extends RunningMachine {
-  /** The config that it should have. */
+  /** The desired machine config. */
   readonly wanted: string;
   readonly differences: readonly Difference[];
-  /** What it takes at its next boot; absent when nothing was kept since its last one. */
+  /** The persisted config, used at the next boot. Absent if none was persisted since the last boot. */
   readonly kept: string | undefined;
   readonly entries: BootEntries;
 }
 
-/** Looks at one machine; gives the reason, in words, while it cannot be told anything. */
+/**
+ * Reads a machine's config and compares it with the rack file. Returns the reason as a string if the machine cannot
+ * accept a config yet.
+ */
 export async function lookAtSettings(
   entry: MachineSpec,
   deps: SettingsDeps,
@@ -23,11 +26,11 @@ export async function lookAtSettings(
 ): Promise<SettingsLook | string> {
   const observation = await deps.find(entry, signal);
   const { mode, stage, address } = observation;
-  if (mode === 'maintenance') return 'is in maintenance mode, and no machine of the cluster';
+  if (mode === 'maintenance') return 'is in maintenance mode and not part of the cluster';
   if (stage !== 'running' && stage !== 'booting') return stage;
   return deps.reach({ address }, async (client) => {
     const config = await readConfig(client, { signal });
-    if (config === undefined) return 'does not show its config yet';
+    if (config === undefined) return 'machine config not available yet';
     const { spec, secrets, random } = deps;
     const sent = deps.memory.sentConfig(entry.name);
     const { differences, config: wanted } = compareMachine(
@@ -36,7 +39,9 @@ export async function lookAtSettings(
       { spec, secrets, random, sent },
     );
     return {
-      ...{ observation, config, wanted },
+      observation,
+      config,
+      wanted,
       differences: await askTalos(wanted, differences, client, { signal }),
       kept: await readConfig(client, { signal, id: 'persistent' }),
       entries: await readBootEntries(client, { signal }),
@@ -44,10 +49,10 @@ export async function lookAtSettings(
   });
 }
 
-/** Whether two configs say the same, however they are written. */
+/** Whether two machine configs are equivalent, ignoring formatting. */
 export const isSameConfig = (one: string, other: string, { spec, random }: Pick<SettingsDeps, 'spec' | 'random'>) =>
   one === other || diffConfigs(one, other, { minor: contractOf(spec.talos.version), random }).length === 0;
 
-/** What a change of settings brings, beside upgrades and installs. */
+/** Selects the differences that applying a machine config resolves, as opposed to an upgrade or a reinstall. */
 export const settingsIn = (differences: readonly Difference[]): readonly Difference[] =>
   differences.filter(({ part }) => part === 'config');

@@ -5,8 +5,9 @@ import { isSameConfig } from './look-at-settings.ts';
 import type { SettingsDeps } from './settings-site.ts';
 
 /**
- * Why a machine may be lost with the config that it tries, in words; `undefined` when it is reached from all sides: by us at the
- * address of the rack file, by another control plane, and it calls its own network ready, which takes a way out where the rack has one.
+ * Returns why a config in try mode should be left to revert, or `undefined` if the machine is reachable from all sides:
+ * from this computer at its rack-file address, and through another control plane. If the rack has a gateway, Talos must
+ * also report its network as ready.
  */
 export async function reasonToRevert(
   { name, address }: MachineSpec,
@@ -20,7 +21,7 @@ export async function reasonToRevert(
     config: await readConfig(client, options),
     ...(await readStage(client, options)),
   }));
-  if (own.config === undefined || !isSameConfig(own.config, wanted, deps)) return 'it does not run them';
+  if (own.config === undefined || !isSameConfig(own.config, wanted, deps)) return 'the new config is not active';
   const network = own.unmetConditions.find((condition) => condition.startsWith('network:'));
   if (network !== undefined && spec.network.gateway !== undefined) return network;
   const peers = spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);

@@ -5,16 +5,19 @@ import { minutes } from '../../../core/values/millis.ts';
 import { machineOf, settingsAfter } from '../../../rack/memory/check-settings.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
-/** Which settings of a rack file a change of settings brings, to all its machines or to some. */
+/**
+ * Returns a predicate for the rack-file paths that a config rollout applies, whether it covers all machines or only
+ * some.
+ */
 export const broughtTo =
-  (machines: readonly MachineSpec[], { isWhole }: { readonly isWhole: boolean }) =>
+  (machines: readonly MachineSpec[], { isAllMachines }: { readonly isAllMachines: boolean }) =>
   (path: string): boolean => {
     const of = machineOf(path);
     if (of !== undefined) return machines.some(({ name }) => name === of.name);
-    return isWhole && !/^(talos|kubernetes)\./.test(path);
+    return isAllMachines && !/^(talos|kubernetes)\./.test(path);
   };
 
-/** It is remembered what the machines are now: from then on an install of the whole rack goes on with that. */
+/** Records the applied rack-file settings in the journal, so that a later `up` accepts them. */
 export function rememberSettings(
   { memory, options }: Pick<OpenRack, 'memory' | 'options'>,
   isBrought: (path: string) => boolean,
@@ -22,11 +25,11 @@ export function rememberSettings(
   const settings = () => settingsAfter(options.rackFile.spec, memory, isBrought);
   return {
     id: 'remember-settings',
-    title: 'What the machines are is remembered',
+    title: 'Record the applied rack file in the journal',
     after: [],
     timeout: minutes(1),
     check: async () =>
-      isDeepStrictEqual(memory.lastPlan()?.settings, settings()) ? done : todo('the journal knows the old settings'),
+      isDeepStrictEqual(memory.lastPlan()?.settings, settings()) ? done : todo('the journal has the previous values'),
     apply: () =>
       memory.keepApproval({
         plan: 'none',

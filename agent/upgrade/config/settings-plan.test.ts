@@ -20,7 +20,7 @@ const planFor = (machines: readonly MachineSpec[], more: object, policy = defaul
   );
 
 describe('settingsPlan', () => {
-  it('lets a machine soak before the next one gets the settings', () => {
+  it('soaks a machine before the next one gets the config', () => {
     const plan = planFor([worker, spec.machines[0]!], {}, defaultPolicy({ soak: minutes(5) }));
     expect(plan.map(({ id }) => id).join(' ')).toBe('claim settings/w-1 settle/w-1 soak/w-1 settings/cp-1 settle/cp-1');
     expect(plan.at(-2)?.after).toEqual(['soak/w-1']);
@@ -30,7 +30,7 @@ describe('settingsPlan', () => {
     { version: 'v1.14.8', answer: { fault: { code: 'agent/control-planes-first' } } },
     { version: 'v1.15.0', answer: { kind: 'pass' } },
   ])(
-    'lets a worker insist on the trustd of v1.15 only when all have it: the last one runs $version',
+    'allows trustdCheckExtKeyUsage on a worker only if all control planes run v1.15: the last one runs $version',
     async ({ version, answer }) => {
       const find = async ({ name }: MachineSpec) => ({ version: name === 'cp-3' ? version : 'v1.15.0' });
       const gates = planFor([worker], { find })[1]?.gates?.filter(({ id }) => id === 'control-planes-first') ?? [];

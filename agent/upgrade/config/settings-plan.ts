@@ -17,17 +17,17 @@ import { settingsIn } from './look-at-settings.ts';
 import type { SettingsDeps } from './settings-site.ts';
 import { workerSettingGate } from './worker-setting-gate.ts';
 
-/** One machine whose settings are brought, and how it goes. */
+/** One machine in a config rollout. */
 export interface SettingsWay {
   readonly entry: MachineSpec;
   readonly differences: readonly Difference[];
-  /** An earlier run has emptied it, and not given it back. */
+  /** An earlier run cordoned it and did not uncordon it. */
   readonly isCordoned: boolean;
 }
 
 /**
- * Settings to one machine after another, each healthy for half a minute before the next: the first one shows whether they are good. A
- * machine that has to boot for them is emptied first, as for an upgrade.
+ * Applies the config to one machine at a time. Each must stay healthy for 30 s before the next starts, so the first
+ * acts as a canary. A machine that needs a reboot is drained first, as in an upgrade.
  */
 export function settingsPlan(ways: readonly SettingsWay[], deps: SettingsDeps, policy: SettingsPolicy): Plan {
   if (ways.length === 0) return [];
@@ -69,7 +69,10 @@ const idOfLast = (steps: readonly Step[]) => steps.slice(-1).map(({ id }) => id)
 export const needsBoot = (differences: readonly Difference[]): boolean =>
   settingsIn(differences).some(({ takes }) => takes === 'reboot');
 
-/** Who goes first: the canary, else a worker, which is missed least; then the control planes with the leader of etcd last, then the others. */
+/**
+ * Orders a config rollout: first the canary (by default a worker, whose loss matters least), then the control planes
+ * with the etcd leader last, then the other workers.
+ */
 export function settingsOrder(upgradeOrder: readonly MachineSpec[], named?: string): readonly MachineSpec[] {
   const canary = upgradeOrder.find(({ name }) => name === named) ?? upgradeOrder.find(({ role }) => role === 'worker');
   return canary === undefined ? upgradeOrder : [canary, ...upgradeOrder.filter((entry) => entry !== canary)];

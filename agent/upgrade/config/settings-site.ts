@@ -8,16 +8,16 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { connectTalos, type TalosClient, type TalosSecrets } from '../../../talos/index.ts';
 import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-site.ts';
 
-/** What bringing settings to machines reaches out to. */
+/** The clients, secrets and clock that config steps use. The operator's flags are in `SettingsPolicy`. */
 export interface SettingsDeps extends Pick<UpgradeDeps, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup'> {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly random: Random;
-  /** Whether a machine was told to take its settings, and nobody has seen how that ended. */
+  /** Whether applying the config to a machine was started and its outcome is unknown. */
   readonly isBegun: (name: string) => boolean;
   readonly secrets: TalosSecrets;
   readonly memory: Pick<RackMemory, 'sentConfig'>;
   readonly keepConfig: KeepConfig;
-  /** Opens the Talos API at an address, or through these control planes. */
+  /** Connects to the Talos API at an address, directly or proxied through the control planes in `via`. */
   readonly reach: <T>(
     place: { readonly address: string; readonly via?: readonly MachineSpec[] },
     use: (client: TalosClient) => Promise<T>,

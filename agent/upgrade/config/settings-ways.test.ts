@@ -10,7 +10,7 @@ import { settingsWays } from './settings-ways.ts';
 
 const differences: readonly Difference[] = [{ part: 'config', what: 'machine.sysctls.a', takes: 'apply' }];
 
-/** Who is brought, when cp-1 lacks a setting and cp-3 has got it last. */
+/** The machines that get steps when cp-1 has a pending change and cp-3 was changed last. */
 async function namesOf({ outcome, nodes = [] }: { outcome: string; nodes?: readonly object[] }) {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
   await journal.append({ type: 'step.started', step: 'settings/cp-3' });
@@ -23,12 +23,12 @@ async function namesOf({ outcome, nodes = [] }: { outcome: string; nodes?: reado
 }
 
 describe('settingsWays', () => {
-  it('looks first at the machine at which a run has ended, before another one gets what may have hurt it', async () => {
+  it('starts with the machine at which the previous run ended, before another gets the same change', async () => {
     expect(await namesOf({ outcome: 'failed' })).toEqual(['cp-3', 'cp-1']);
     expect(await namesOf({ outcome: 'done' })).toEqual(['cp-1']);
   });
 
-  it('takes up a machine that was left cordoned, unless that is for its failed upgrade', async () => {
+  it('resumes a machine that was left cordoned, unless its upgrade failed', async () => {
     const node = (more: object) => ({
       metadata: { name: 'cp-2', annotations: { 'rackwright.dev/cordoned-for': 'upgrade', ...more } },
     });

@@ -10,8 +10,8 @@ import { type SettingsLook, settingsIn } from './look-at-settings.ts';
 import type { SettingsWay } from './settings-plan.ts';
 
 /**
- * Of these machines those for which there is something to do. First come those at which an earlier run has ended, also when they have
- * their settings: nobody has seen them stay well with those.
+ * Selects the machines that need work. Machines that an earlier run left unfinished come first, even if their config is
+ * current, because they have not been seen to stay healthy with it.
  */
 export async function settingsWays(
   rack: OpenRack,

@@ -9,20 +9,24 @@ const setting = 'trustdCheckExtKeyUsage';
 const tooEarly = defineFault<{ name: string; old: readonly string[] }>('agent/control-planes-first', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name, old }) =>
-    `${name} may have ${setting} only when all control planes run Talos v1.15: ${old.join(', ')}`,
+  title: ({ name, old }) => `${setting} on ${name} requires Talos v1.15 on all control planes: ${old.join(', ')}`,
   state: ({ name }) =>
-    `${name} was not changed. It could not renew the certificate of its API, and would answer nobody.`,
-  remedy: () => 'Bring the control planes first (rackwright upgrade --only os), or take the setting out of the patch.',
+    `${name} was not changed. It would be unable to renew its Talos API certificate and would become unreachable.`,
+  remedy: () =>
+    'Upgrade the control planes first (rackwright upgrade --only os), or remove the setting from the patch.',
 });
 
-/** A worker that insists on what only the trustd of v1.15 shows is lost when its certificate ends, long after any trial (release notes of v1.15). */
+/**
+ * Requires Talos v1.15 on all control planes before a worker gets `trustdCheckExtKeyUsage`. Only the trustd of v1.15
+ * passes that check, so the worker would become unreachable when its certificate expires, long after try mode has ended
+ * (Talos v1.15 release notes).
+ */
 export const workerSettingGate = (
   name: string,
   { spec, find }: Pick<SettingsDeps, 'spec' | 'find'>,
 ): Gate<{ readonly differences: readonly Difference[] }> => ({
   id: 'control-planes-first',
-  title: 'The control planes are new enough for the settings of a worker',
+  title: "The control planes are new enough for the worker's machine config",
   isFinal: true,
   async check({ differences }, signal) {
     if (!differences.some(({ what, wanted }) => what.endsWith(`.${setting}`) && wanted === 'true')) return pass;

@@ -3,7 +3,7 @@ import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 
-/** Asks each API server at its own address; gives what those say that answer, by the name of their machine. */
+/** Queries each API server at its own address. Returns the responses by machine name, omitting unreachable servers. */
 export async function askApiServers<T>(
   controlPlanes: readonly MachineSpec[],
   { kubeAt }: Pick<ClusterAccess, 'kubeAt'>,

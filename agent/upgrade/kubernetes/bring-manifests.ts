@@ -6,16 +6,19 @@ import { minutes } from '../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { lookAtManifests, talosManager } from './look-at-manifests.ts';
 
-/** What Talos has made in Kubernetes, in the order of the upgrade: kube-proxy before kubelets, and the rest last. */
+/** The Talos bootstrap manifests in upgrade order: kube-proxy before the kubelets, and the rest last. */
 const parts = {
-  'kube-proxy': { title: 'kube-proxy is of the new release', has: isProxy },
+  'kube-proxy': { title: 'Upgrade kube-proxy', has: isProxy },
   rest: {
-    title: 'What Talos has made in Kubernetes is as it would make it now',
+    title: 'Sync the Talos bootstrap manifests',
     has: (one: KubeObject) => !isProxy(one),
   },
 } as const;
 
-/** Objects that nobody has taken over from Talos are as its control planes would make them now, and what they run has started. */
+/**
+ * Applies the current bootstrap manifests of the control planes and waits for their rollout. Objects that another
+ * manager has taken over are skipped.
+ */
 export const bringManifests = (
   part: keyof typeof parts,
   controlPlane: MachineSpec,
@@ -30,7 +33,7 @@ export const bringManifests = (
     gates,
     async check(_past, signal) {
       const { behind, unready } = await lookAtManifests(controlPlane, cluster, signal, parts[part].has);
-      if (behind.length > 0) return todo(`old: ${behind.map(nameOf).join(', ')}`, { found: behind });
+      if (behind.length > 0) return todo(`outdated: ${behind.map(nameOf).join(', ')}`, { found: behind });
       return unready === undefined ? done : blocked(unready);
     },
     apply: (behind, signal) =>

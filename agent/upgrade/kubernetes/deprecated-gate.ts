@@ -10,20 +10,23 @@ import { askApiServers } from './ask-api-servers.ts';
 const stillUsed = defineFault<{ to: string; uses: readonly string[] }>('agent/deprecated-apis', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ to, uses }) => `Somebody uses what Kubernetes ${to} does not have any more: ${uses.join('; ')}`,
-  state: () => 'No API server was changed: who uses it would fail from then on.',
+  title: ({ to, uses }) => `APIs that Kubernetes ${to} removes are in use: ${uses.join('; ')}`,
+  state: () => 'No API server was changed, because clients of these APIs would start to fail.',
   remedy: () =>
-    'Bring who uses it to a newer version of that API. An API server remembers a use until it starts anew: when nobody uses it any more, run the same command with --deprecated-apis REASON.',
+    'Migrate the clients to a newer API version. An API server reports past use until it restarts, so once the APIs are no longer used, run the same command with --deprecated-apis REASON.',
 });
 
-/** What of the APIs that were used goes away on the way to a release, in words: what, since when, and who writes through it. */
+/**
+ * Describes each API that was used and is removed by this Kubernetes version: the resource, the version that removes
+ * it, and its field managers.
+ */
 export async function usesOfRemoved(
   to: string,
   controlPlanes: readonly MachineSpec[],
   cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  // Each API server knows only who has asked it, and nothing of before its start: one that is silent would say nothing.
+  // Query every API server: each counts only its own requests since it started. An unreachable one reports nothing.
   const metrics = await askApiServers(controlPlanes, cluster, (client) => client.metrics(signal));
   const used = new Map<string, DeprecatedApi>();
   for (const api of [...metrics.values()].flatMap(parseDeprecatedApis))
@@ -32,7 +35,7 @@ export async function usesOfRemoved(
     Promise.all(
       [...used].map(async ([what, api]) => {
         const writers = await findWriters(api, client, signal);
-        return `${what}, gone in ${api.removedIn}${writers.length === 0 ? '' : `, written by ${writers.join(', ')}`}`;
+        return `${what}, removed in ${api.removedIn}${writers.length === 0 ? '' : `, written by ${writers.join(', ')}`}`;
       }),
     ),
   );
@@ -40,7 +43,7 @@ export async function usesOfRemoved(
 
 export const deprecatedFault = (to: string, uses: readonly string[]): Fault => stillUsed({ to, uses });
 
-/** Nobody uses what the new API server does not serve. */
+/** Requires that no client uses an API that the new API server no longer serves. */
 export const deprecatedGate = (
   to: string,
   { deprecatedBecause: reason }: Pick<KubernetesPolicy, 'deprecatedBecause'>,
@@ -48,8 +51,8 @@ export const deprecatedGate = (
   cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
 ): Gate => ({
   id: 'deprecated-apis',
-  title: 'Nobody uses an API that the new release does not have',
-  hint: 'Every API server is asked what is in use: rackwright status tells which one is silent.',
+  title: 'No API that the new Kubernetes version removes is in use',
+  hint: 'Every API server is queried for the APIs in use. Run rackwright status to see which one is unreachable.',
   async check(_found, signal) {
     const uses = await usesOfRemoved(to, controlPlanes, cluster, signal);
     if (uses.length === 0) return pass;

@@ -13,13 +13,16 @@ const notYet = defineFault<{ name: string; talos: string; to: string; allowed: s
   kind: 'operator',
   exitCode: 3,
   title: ({ name, talos, to, allowed }) =>
-    `${name} runs Talos ${talos}, which takes Kubernetes ${allowed}, and not ${to}`,
-  state: () => 'Nothing was changed on any machine.',
+    `${name} runs Talos ${talos}, which supports Kubernetes ${allowed}, not ${to}`,
+  state: () => 'No machine was changed.',
   remedy: ({ allowed }) =>
-    `Bring the Talos of the rack file first (rackwright upgrade --only os), or set kubernetes.version to one of ${allowed}.`,
+    `Upgrade Talos first (rackwright upgrade --only os), or set kubernetes.version to a version from ${allowed}.`,
 });
 
-/** Whether a Talos takes a Kubernetes; it refuses the config of any other, and does not start with it after a boot. */
+/**
+ * Whether this Talos version supports this Kubernetes version. Talos rejects a config with any other version, and does
+ * not start with one after a reboot.
+ */
 function takesKubernetes(talos: string, kubernetes: string): boolean {
   const [oldest, newest] = rangeOf(talos);
   const minor = minorNumber(kubernetes);
@@ -31,7 +34,7 @@ export function ensureSupported(name: string, talos: string, to: string): void {
   if (!takesKubernetes(talos, to)) throw notYet({ name, talos, to, allowed: namesOf(rangeOf(talos)) });
 }
 
-/** The nodes whose Kubernetes this Talos would not start with. */
+/** Lists the kubelets whose version this Talos version does not support. */
 export async function kubeletsOutside(
   talos: string,
   { cluster, options }: Pick<OpenRack, 'cluster' | 'options'>,

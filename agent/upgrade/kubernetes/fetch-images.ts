@@ -7,12 +7,12 @@ import type { KubernetesDeps } from './kubernetes-site.ts';
 
 type Calls = Pick<TalosClient, 'images' | 'pullImage' | 'legacyImages' | 'legacyPullImage'>;
 
-/** Talos keeps the kubelet beside itself, and everything that Kubernetes runs in another place. */
+/** The containerd namespace of an image: `system` for the kubelet, and `cri` for everything that Kubernetes runs. */
 const placeOf = (part: string) => (part === 'kubelet' ? 'system' : 'cri');
 
 /**
- * The images are on the machine. For all machines before the first change: a registry that fails in the middle would leave parts of
- * Kubernetes that cannot start.
+ * Pre-pulls the Kubernetes images on a machine. This runs on all machines before the first change, because a registry
+ * failure during the upgrade would leave components unable to start.
  */
 export function fetchImages(
   entry: MachineSpec,
@@ -22,24 +22,26 @@ export function fetchImages(
   const { name } = entry;
   return defineStep<Missing>({
     id: `fetch/kubernetes/${name}`,
-    title: `${name} has the new images of Kubernetes`,
+    title: `Pre-pull Kubernetes images on ${name}`,
     machine: name,
     after: [],
     timeout: minutes(15),
     turn: { of: 'fetch', limit: 10 },
     async check(_past, signal) {
       const { mode, version } = await find(entry, signal);
-      if (mode === 'maintenance') return blocked('is in maintenance mode, and no machine of the cluster');
-      const isOld = !hasLifecycle(version);
-      const missing = await cluster.talos(entry, (client) => missingOn(client, images, { isOld, signal }));
+      if (mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
+      const usesLegacyImageApi = !hasLifecycle(version);
+      const missing = await cluster.talos(entry, (client) => missingOn(client, images, { usesLegacyImageApi, signal }));
       if (missing.length === 0) return done;
-      return todo(`does not have ${missing.map(([, image]) => image).join(', ')} yet`, { found: { missing, isOld } });
+      return todo(`not pulled yet: ${missing.map(([, image]) => image).join(', ')}`, {
+        found: { missing, usesLegacyImageApi },
+      });
     },
-    apply: ({ missing, isOld }, signal) =>
+    apply: ({ missing, usesLegacyImageApi }, signal) =>
       cluster.talos(entry, async (client) => {
         for (const [part, image] of missing) {
-          if (isOld) await client.legacyPullImage({ image, into: placeOf(part) }, { signal });
-          // The deadline is for silence: a slow registry is none that has stopped.
+          if (usesLegacyImageApi) await client.legacyPullImage({ image, into: placeOf(part) }, { signal });
+          // The deadline is an idle timeout, so a slow registry does not trigger it.
           else await client.pullImage({ image, into: placeOf(part) }, { signal, deadline: minutes(2) });
         }
       }),
@@ -47,19 +49,19 @@ export function fetchImages(
 }
 
 interface Missing {
-  /** Parts and their images. */
+  /** Pairs of component and image. */
   readonly missing: readonly (readonly [string, string])[];
-  /** Before 1.13 Talos has other calls for images. */
-  readonly isOld: boolean;
+  /** Talos before 1.13 has a different image API. */
+  readonly usesLegacyImageApi: boolean;
 }
 
 async function missingOn(
   client: Calls,
   images: PartImages,
-  { isOld, signal }: Pick<Missing, 'isOld'> & { readonly signal: AbortSignal },
+  { usesLegacyImageApi, signal }: Pick<Missing, 'usesLegacyImageApi'> & { readonly signal: AbortSignal },
 ): Promise<Missing['missing']> {
   const list = (place: 'system' | 'cri') =>
-    isOld ? client.legacyImages(place, { signal }) : client.images(place, { signal });
+    usesLegacyImageApi ? client.legacyImages(place, { signal }) : client.images(place, { signal });
   const has = { system: await list('system'), cri: await list('cri') };
   return Object.entries(images).filter(([part, image]) => !has[placeOf(part)].some(({ name }) => name === image));
 }

@@ -4,19 +4,21 @@ import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { versionOfImage } from '../../../talos/index.ts';
 
 /**
- * What a control plane has of Kubernetes, in the order of the upgrade: nothing may be newer than any API server. Of kube-proxy it has
- * the image from which Talos writes its manifest.
+ * The control plane components in upgrade order: none may be newer than any API server. For kube-proxy, the machine
+ * config holds the image from which Talos renders its manifest.
  */
 export const controlPlaneParts = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'] as const;
 export type KubernetesPart = (typeof controlPlaneParts)[number] | 'kubelet';
 
 export const partStepId = (part: KubernetesPart, name: string) => `${part}/${name}`;
 
-/** The release in an image's tag, without the flavour that Talos has of its kubelet. */
+/** Returns the version in an image tag, without the `-fat` or `-slim` suffix of the Talos kubelet images. */
 export const releaseOf = (image: string): string => (versionOfImage(image) ?? '').replace(/-(fat|slim)$/, '');
 
 export interface NotRunning {
-  /** `old`: something else runs. `unready`: it runs from this image, and is not well or does not say so. */
+  /**
+   * `old`: another version is running. `unready`: this image is running, but it is unhealthy or its health is unknown.
+   */
   readonly kind: 'old' | 'unready';
   readonly reason: string;
 }
@@ -25,8 +27,8 @@ const old = (reason: string): NotRunning => ({ kind: 'old', reason });
 const unready = (reason: string): NotRunning => ({ kind: 'unready', reason });
 
 /**
- * Why a part does not run from this image on that machine yet; `undefined` when it does. What counts is what the new process says, or
- * what only it can have caused: a node is called Ready for a while after its kubelet has ended.
+ * Returns why a component is not yet running this image on the machine, or `undefined` if it is. Only evidence from the
+ * new process counts, because a node stays Ready for a while after its kubelet has stopped.
  */
 export async function reasonNotRunning(
   part: KubernetesPart,
@@ -43,25 +45,25 @@ export async function reasonNotRunning(
   if (part === 'kubelet')
     return cluster.kube(async (client) => {
       const node = await client.get('v1', 'Node', name, undefined, signal);
-      if (node === undefined) return unready('is no node of Kubernetes');
+      if (node === undefined) return unready('is not registered as a Kubernetes node');
       const runs = kubeletVersion(node);
-      if (runs !== release) return old(`its kubelet still says ${runs}`);
+      if (runs !== release) return old(`kubelet still reports ${runs}`);
       const readiness = nodeReadiness(node);
       return readiness.kind === 'ready' ? undefined : unready(readiness.reason);
     });
   if (part === 'kube-apiserver') {
     const problem = await cluster.kubeAt(entry, async (client) => {
       const runs = await client.version(signal);
-      if (runs !== release) return old(`its API server still says ${runs}`);
-      return (await client.readyz(signal)) ? undefined : unready('its API server answers, but is not ready');
+      if (runs !== release) return old(`API server still reports ${runs}`);
+      return (await client.readyz(signal)) ? undefined : unready('API server is reachable but not ready');
     });
     if (problem !== undefined) return problem;
   }
   return cluster.kube(async (client) => {
     const pod = await client.get('v1', 'Pod', `${part}-${name}`, 'kube-system', signal);
-    if (pod === undefined) return old(`its kubelet does not show ${part} yet`);
+    if (pod === undefined) return old(`the ${part} pod does not exist yet`);
     const runs = podState(pod);
-    if (runs.image !== image) return old(`${part} still runs from ${runs.image}`);
+    if (runs.image !== image) return old(`${part} still runs ${runs.image}`);
     return runs.problem === undefined ? undefined : unready(`${part} ${runs.problem}`);
   });
 }

@@ -30,7 +30,7 @@ const never = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 const ready = [{ type: 'Ready', status: 'True' }];
 
-/** One control plane and a worker; `says` is what their processes say that they run, whatever the config has. */
+/** One control plane and one worker. `says` is what their processes report, regardless of the machine config. */
 function clusterOf(
   says: { apiServer?: string; pod?: string; kubelet?: string; metrics?: string; isReady?: boolean },
   { more = {}, policy = defaultPolicy() } = {},
@@ -83,7 +83,7 @@ function clusterOf(
 }
 
 describe('kubernetesPlan', () => {
-  it('fetches everywhere before it changes anything, and changes one thing after another', () => {
+  it('pre-pulls on all machines before any change, then runs the steps in sequence', () => {
     const { plan } = clusterOf({});
     const [fetches, rest] = [plan.slice(1, 3), plan.slice(3)];
     expect(fetches.map(({ id }) => id)).toEqual(['fetch/kubernetes/node-1', 'fetch/kubernetes/node-2']);
@@ -95,7 +95,7 @@ describe('kubernetesPlan', () => {
     ]);
   });
 
-  it('begins nothing outside of the window, and backs up etcd right before the first API server', async () => {
+  it('waits for the maintenance window, and backs up etcd right before the first API server', async () => {
     const clock = new VirtualClock();
     const hour = (ahead: number) => `${String((clock.now().getHours() + ahead) % 24).padStart(2, '0')}:00`;
     const { plan, step } = clusterOf(
@@ -111,20 +111,20 @@ describe('kubernetesPlan', () => {
     expect(await step('window/kubelet/node-2').check(never, signal)).toMatchObject({ kind: 'blocked' });
   });
 
-  it('takes the kubelet of the canary first, and lets it soak', () => {
+  it("upgrades the canary's kubelet first and soaks it", () => {
     const { step } = clusterOf({}, { policy: defaultPolicy({ canary: 'node-1', soak: minutes(5) }) });
     expect(step('kubelet/node-2').after).toEqual(['soak/kubelet/node-1']);
   });
 
-  it('restarts no API server while another is not ready, and gives that one its image first', async () => {
+  it('restarts no API server while another is not ready, and upgrades that one first', async () => {
     const second = { ...controlPlane!, name: 'node-3' };
     const more = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
     const { plan, step } = clusterOf({ isReady: false }, { more }, [...ways, { entry: second, images }]);
-    await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver of node-3 is not ready');
+    await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver on node-3 is not ready');
     expect(plan.find(({ id }) => id.startsWith('kube-apiserver/'))?.machine).toBe('node-3');
   });
 
-  it('changes one image in a config, and calls it done when the new process says so, not when the config is taken', async () => {
+  it('changes one image in the config, and is done only when the new process reports its version', async () => {
     const { step, sent, config } = clusterOf({ pod: images['kube-apiserver']! });
     const before = config();
     await applyStep(step('kube-apiserver/node-1'));
@@ -135,14 +135,14 @@ describe('kubernetesPlan', () => {
     expect(changed.map((line) => line.trim())).toEqual(['image: lab/kube-apiserver:v1.35.0']);
     expect(await step('kube-apiserver/node-1').check(never, signal)).toEqual({
       kind: 'blocked',
-      reason: 'its API server still says v1.34.1',
+      reason: 'API server still reports v1.34.1',
     });
   });
 
   it.each([
-    { part: 'kube-scheduler', says: { apiServer: 'v1.35.0' }, reason: /still runs from lab\/old/ },
-    { part: 'kubelet', says: { apiServer: 'v1.35.0' }, reason: /its kubelet still says v1.34.1/ },
-  ])('takes no old $part that is ready for the new one', async ({ part, says, reason }) => {
+    { part: 'kube-scheduler', says: { apiServer: 'v1.35.0' }, reason: /still runs lab\/old/ },
+    { part: 'kubelet', says: { apiServer: 'v1.35.0' }, reason: /kubelet still reports v1.34.1/ },
+  ])('does not mistake a ready old $part for the new one', async ({ part, says, reason }) => {
     const { step } = clusterOf(says);
     await applyStep(step(`${part}/node-1`));
     expect(await step(`${part}/node-1`).check(never, signal)).toMatchObject({
@@ -151,19 +151,19 @@ describe('kubernetesPlan', () => {
     });
   });
 
-  it('lets no kubelet be newer than an API server', async () => {
+  it('does not let a kubelet become newer than an API server', async () => {
     const { step, sent } = clusterOf({ apiServer: 'v1.34.1' });
-    await expect(applyStep(step('kubelet/node-2'))).rejects.toThrow('the API server of node-1 runs v1.34.1');
+    await expect(applyStep(step('kubelet/node-2'))).rejects.toThrow('the API server on node-1 runs v1.34.1');
     expect(sent).toEqual([]);
   });
 
-  it('stops for an API that goes away and was used, unless there is a reason to go on', async () => {
+  it('stops when a removed API was used, unless a reason is given', async () => {
     const labels = 'group="batch",removed_release="1.35",resource="cronjobs",subresource="",version="v1beta1"';
     const metrics = `apiserver_requested_deprecated_apis{${labels}} 1`;
     const stopped = clusterOf({ metrics });
     await expect(applyStep(stopped.step('kube-apiserver/node-1'))).rejects.toMatchObject({
       code: 'agent/deprecated-apis',
-      message: expect.stringContaining('batch/v1beta1 cronjobs, gone in 1.35') as string,
+      message: expect.stringContaining('batch/v1beta1 cronjobs, removed in 1.35') as string,
     });
     expect(stopped.sent).toEqual([]);
     const { step, sent } = clusterOf(

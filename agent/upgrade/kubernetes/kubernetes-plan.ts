@@ -17,16 +17,16 @@ import { othersGate } from './others-gate.ts';
 import { type PartToRaise, raisePart } from './raise-part.ts';
 import { skewGate } from './skew-gate.ts';
 
-/** A machine, and what of Kubernetes it is to run from which image: only what is behind. */
+/** A machine and the target images of its outdated components. */
 export interface KubernetesWay {
   readonly entry: MachineSpec;
   readonly images: PartImages;
 }
 
 /**
- * All machines have the images first. Then one part after another, and of each part one machine after another: API servers, what speaks to
- * them, and kubelets, the one of a worker first. The first machine of each part has to stay healthy for half a minute, since it shows whether the release
- * is good.
+ * Pre-pulls the images on all machines, then upgrades one component at a time on one machine at a time: the API
+ * servers, the other control plane components, then the kubelets, starting with a worker. The first machine of each
+ * component acts as a canary and must stay healthy for 30 s.
  */
 export function kubernetesPlan(
   ways: readonly KubernetesWay[],
@@ -57,14 +57,14 @@ export function kubernetesPlan(
 const withFirst = (first: KubernetesWay | undefined, ways: readonly KubernetesWay[]) =>
   first === undefined ? ways : [first, ...ways.filter((way) => way !== first)];
 
-/** One part on all machines that are to have another one. */
+/** The steps that upgrade one component on every machine where it is outdated. */
 function stepsOf(
   part: KubernetesPart,
   ways: readonly KubernetesWay[],
   deps: KubernetesDeps,
   policy: KubernetesPolicy,
 ): readonly Step[] {
-  // All others wait for one that has not come up: it has to get its next image first.
+  // A machine whose component did not come up goes first, because the gates of all others wait for it.
   const open = ways.find(({ entry }) => deps.isOpen(partStepId(part, entry.name)));
   const behind = withFirst(open, ways).flatMap(({ entry, images: { [part]: image } }) =>
     image === undefined ? [] : [{ entry, image }],
@@ -75,9 +75,9 @@ function stepsOf(
     const window = windowFor(entry, { clock: deps.clock, isBegun: () => deps.isOpen(raise.id) }, policy.pace, []).map(
       named('window'),
     );
-    // Of kube-proxy nothing runs before its manifest is brought.
+    // kube-proxy does not change until its manifest is applied.
     if (part === 'kube-proxy') return [...window, raise];
-    // A newer API server stores what an older one may not read.
+    // A newer API server may store data that an older one cannot read.
     const backup = at === 0 && part === 'kube-apiserver' ? [backUpFirst({ ...deps.backup, after: [] })] : [];
     const settle = at === 0 ? [settleUpgrade(entry, deps, { after: [] })].map(named('settle')) : [];
     const soak = at === behind.length - 1 ? [] : soakFor(entry, deps, policy.pace, []).map(named('soak'));
@@ -98,7 +98,9 @@ function gatesOf(
     skewGate({ part, on: name, to }, controlPlanes, cluster),
     ...(part === 'kube-apiserver' ? [deprecatedGate(to, policy, controlPlanes, cluster)] : []),
     ...(isPod ? [othersGate(part, others, cluster)] : []),
-    ...(role === 'controlplane' ? [etcdHealthGate({ what: `${part} ${to} of ${name}`, ask, clock })] : []),
+    ...(role === 'controlplane'
+      ? [etcdHealthGate({ what: `The upgrade of ${part} to ${to} on ${name}`, ask, clock })]
+      : []),
     neighboursGate([name], cluster.kube),
     claim.gate,
   ];

@@ -1,10 +1,10 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { SettingsDeps } from '../config/settings-site.ts';
 
-/** What an upgrade of Kubernetes reaches out to. */
+/** The clients and journal queries that a Kubernetes upgrade uses. The operator's flags are in `KubernetesPolicy`. */
 export interface KubernetesDeps extends SettingsDeps {
-  /** All that are installed, whatever machines are asked for. */
+  /** All installed control planes, regardless of `--machine`. */
   readonly controlPlanes: readonly MachineSpec[];
-  /** Whether a step was started, and nobody has seen how that ended. */
+  /** Whether a step was started and its outcome is unknown. */
   readonly isOpen: (step: string) => boolean;
 }

@@ -7,16 +7,19 @@ import { readConfig } from '../../status/drift/read-running.ts';
 import { controlPlaneParts, partStepId, reasonNotRunning } from './kubernetes-part.ts';
 import type { KubernetesDeps } from './kubernetes-site.ts';
 
-/** What one machine has of Kubernetes, beside what the rack file wants. */
+/** A machine's Kubernetes images, compared with the rack file. */
 export interface KubernetesLook {
   readonly observation: TalosObservation;
-  /** In its config. */
+  /** The images in its machine config. */
   readonly has: PartImages;
-  /** Of the parts that do not run from them yet. */
+  /** The target images of the components that do not run them yet. */
   readonly wanted: PartImages;
 }
 
-/** Looks at one machine; gives the reason, in words, while it cannot be told anything. */
+/**
+ * Reads a machine's Kubernetes images and compares them with the rack file. Returns the reason as a string if the
+ * machine cannot accept a config yet.
+ */
 export async function lookAtKubernetes(
   entry: MachineSpec,
   { spec, secrets, random, find, cluster, isOpen }: KubernetesDeps,
@@ -24,10 +27,10 @@ export async function lookAtKubernetes(
 ): Promise<KubernetesLook | string> {
   const observation = await find(entry, signal);
   const { mode, stage } = observation;
-  if (mode === 'maintenance') return 'is in maintenance mode, and no machine of the cluster';
+  if (mode === 'maintenance') return 'is in maintenance mode and not part of the cluster';
   if (stage !== 'running') return stage;
   const config = await cluster.talos(entry, (client) => readConfig(client, { signal }));
-  if (config === undefined) return 'does not show its config yet';
+  if (config === undefined) return 'machine config not available yet';
   const has = imagesIn(config);
   const { images } = wantConfig(config, { spec, machine: entry, secrets, ...chooseLinks(entry, observation) }, random);
   const wanted: Record<string, string> = {};
@@ -35,14 +38,14 @@ export async function lookAtKubernetes(
     const image = images[part];
     if (image === undefined) continue;
     const isOld = async () => (await reasonNotRunning(part, image, { entry, cluster, signal }))?.kind === 'old';
-    // What an earlier run has not seen ready is not done for saying the right release.
+    // A component that an earlier run never saw ready is not done just because it reports the right version.
     if (has[part] !== image || isOpen(partStepId(part, entry.name)) || (await isOld().catch(isNoAnswer)))
       wanted[part] = image;
   }
   return { observation, has, wanted };
 }
 
-/** Who does not answer may still be about to start; whatever else went wrong is thrown on. */
+/** Treats an unreachable component as not upgraded, since it may still be starting. Rethrows other errors. */
 function isNoAnswer(thrown: unknown): true {
   const fault = faultFrom(thrown);
   if (fault.kind !== 'environment') throw fault;

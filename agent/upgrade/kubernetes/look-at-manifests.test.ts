@@ -7,7 +7,9 @@ import { createKubeCredentials } from '../../../test/fakes/kube-credentials.ts';
 import { judgeManifest } from './look-at-manifests.ts';
 
 const dns = (image: string, replicas = 2): KubeObject => ({
-  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'dns', namespace: 'kube-system' } },
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: 'dns', namespace: 'kube-system' },
   spec: { replicas, template: { spec: { containers: [{ name: 'dns', image }] } } },
 });
 
@@ -33,7 +35,7 @@ describe('judgeManifest', () => {
   const verdict = async (wished: KubeObject) =>
     judgeManifest(wished, (await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'))!, client);
 
-  it('brings what is still of Talos, and leaves it to whoever has taken it over', async () => {
+  it('updates objects that Talos still manages, and skips those that another manager has taken over', async () => {
     await client.applyFor('talos', dns('dns:1'), {});
     expect(await verdict(dns('dns:1'))).toEqual({ kind: 'same' });
     const newer = await verdict(dns('dns:2'));

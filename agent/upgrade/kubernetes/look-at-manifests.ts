@@ -11,25 +11,25 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { resourceKinds } from '../../../talos/index.ts';
 
-/** In whose name Talos makes the objects of a new cluster, and changes them. */
+/** The field manager under which Talos creates and updates the bootstrap manifests. */
 export const talosManager = 'talos';
-/** Those who write for Talos, and we. */
+/** The field managers that write on behalf of Talos, including Rackwright. */
 const forTalos: ReadonlySet<string> = new Set([talosManager, 'talosctl', 'rackwright']);
-/** By this Talos 1.13 and newer know which objects are theirs. */
+/** The annotation by which Talos 1.13 and later identifies its objects. */
 const inventoryKey = 'config.k8s.io/owning-inventory';
 
 export interface ManifestLook {
-  /** Objects that are otherwise in the cluster than Talos would make them now. */
+  /** Objects that differ from what Talos would render now. */
   readonly behind: readonly KubeObject[];
-  /** Objects that somebody else has taken over, with his name. */
+  /** Objects that another field manager has taken over, each with that manager's name. */
   readonly left: readonly string[];
-  /** What of the others has not started yet, in words. */
+  /** The first rollout of an up-to-date object that is not ready yet. */
   readonly unready: string | undefined;
 }
 
 /**
- * Compares the objects that Talos makes in a new cluster, such as CoreDNS, with what it would make today: it never changes one that is there. What is
- * not there is left to Talos, which makes it.
+ * Compares the live bootstrap objects, such as CoreDNS, with what Talos would render now. Talos never updates an
+ * existing object. Missing objects are skipped, because Talos creates them.
  */
 export async function lookAtManifests(
   controlPlane: MachineSpec,
@@ -58,11 +58,14 @@ export async function lookAtManifests(
 
 type Verdict =
   | { readonly kind: 'same' }
-  /** `object` is what to apply, and only to the version that was looked at. */
+  /** `object` is what to apply. It is pinned to the resourceVersion that was inspected. */
   | { readonly kind: 'behind'; readonly object: KubeObject }
   | { readonly kind: 'left'; readonly to: string };
 
-/** Asks the API server what applying it would change, and from whom it would take that. */
+/**
+ * Uses a server-side dry run to find out whether applying the object changes it, and which field managers it conflicts
+ * with.
+ */
 export async function judgeManifest(
   wished: KubeObject,
   live: KubeObject,
@@ -83,14 +86,14 @@ export async function judgeManifest(
   return isDeepStrictEqual(contentOf(answer.object), contentOf(live)) ? { kind: 'same' } : { kind: 'behind', object };
 }
 
-/** Whoever of Flux applies it would put back what we change. */
+/** Returns the Flux controller that manages the object, which would revert any change. */
 function fluxOwner({ metadata }: KubeObject): string | undefined {
   if (Object.keys(metadata.labels ?? {}).some((key) => key.includes('.toolkit.fluxcd.io/'))) return 'Flux';
   const fields = (metadata['managedFields'] ?? []) as readonly { readonly manager?: string }[];
   return fields.find(({ manager }) => manager === 'kustomize-controller' || manager === 'helm-controller')?.manager;
 }
 
-/** Without what the API server writes anew for each request. */
+/** The object without the metadata that the API server rewrites on every request. */
 function contentOf({ metadata, ...object }: KubeObject): object {
   const { managedFields: _, resourceVersion: __, generation: ___, ...kept } = metadata;
   return { ...object, metadata: kept };

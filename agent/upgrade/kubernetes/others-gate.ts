@@ -5,8 +5,8 @@ import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import type { KubernetesPart } from './kubernetes-part.ts';
 
 /**
- * While one control plane starts a part anew the others have theirs, so that somebody goes on with its work. Each API server is asked at its own
- * address.
+ * Requires a component to be ready on the other control planes while it restarts on one, so that it stays available.
+ * Each API server is queried at its own address.
  */
 export const othersGate = (
   part: KubernetesPart,
@@ -15,7 +15,7 @@ export const othersGate = (
 ): Gate => ({
   id: `other-${part}`,
   title: `${part} is ready on all other control planes`,
-  hint: 'It is a pod in kube-system, named for its control plane: kubectl describe pod tells why it is not ready.',
+  hint: `Run kubectl -n kube-system describe pod ${part}-NODE to see why it is not ready.`,
   async check(_found, signal) {
     const isReady = (entry: MachineSpec): Promise<boolean> => {
       if (part === 'kube-apiserver') return kubeAt(entry, (client) => client.readyz(signal));
@@ -26,6 +26,6 @@ export const othersGate = (
     };
     const ready = await Promise.all(others.map(isReady));
     const away = others.filter((_, at) => !ready[at]).map(({ name }) => name);
-    return away.length === 0 ? pass : wait(`${part} of ${away.join(', ')} is not ready`);
+    return away.length === 0 ? pass : wait(`${part} on ${away.join(', ')} is not ready`);
   },
 });

@@ -14,8 +14,8 @@ export interface PartToRaise {
 }
 
 /**
- * A part of Kubernetes runs from its image on one machine. Of the machine's config only that image is changed, whoever wrote the rest; Talos
- * ends the old process and starts the new one. May be done again at any time.
+ * Upgrades one Kubernetes component on one machine. Only that image is changed in the machine config, whatever its
+ * origin; Talos then restarts the component. Idempotent.
  */
 export function raisePart(
   { entry, part, image }: PartToRaise,
@@ -25,19 +25,20 @@ export function raisePart(
   const { name } = entry;
   return defineStep<string>({
     id: partStepId(part, name),
-    title: `${part} of ${name} runs ${releaseOf(image)}`,
+    title: `Upgrade ${part} on ${name} to ${releaseOf(image)}`,
     machine: name,
     after: [],
     timeout: minutes(15),
     gates,
     async check(_past, signal) {
       const { mode, stage } = await find(entry, signal);
-      if (mode === 'maintenance') return blocked('is in maintenance mode, and no machine of the cluster');
+      if (mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       if (stage !== 'running') return blocked(stage);
       const config = await cluster.talos(entry, (client) => readConfig(client, { signal }));
-      if (config === undefined) return blocked('does not show its config yet');
+      if (config === undefined) return blocked('machine config not available yet');
       const has = imagesIn(config)[part];
-      if (has !== image) return todo(`is to run from ${has ?? 'what its Talos chooses'}`, { found: config });
+      if (has !== image)
+        return todo(`configured with ${has ?? 'the default image of its Talos version'}`, { found: config });
       const problem = await reasonNotRunning(part, image, { entry, cluster, signal });
       return problem === undefined ? done : blocked(problem.reason);
     },

@@ -5,7 +5,7 @@ import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { askApiServers } from './ask-api-servers.ts';
 import { type RunningVersions, skewAgainst } from './version-skew.ts';
 
-/** What every API server says at its own address, as far as it answers, and every kubelet. */
+/** Reads the version of every reachable API server, each at its own address, and of every kubelet. */
 export async function readVersions(
   controlPlanes: readonly MachineSpec[],
   cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
@@ -19,24 +19,25 @@ export async function readVersions(
   };
 }
 
-/** No part of Kubernetes gets further from the others than its makers allow, by what runs at that moment. */
+/** Enforces the Kubernetes version skew policy against the versions that are currently running. */
 export const skewGate = (
   what: { readonly part: string; readonly on: string; readonly to: string },
   controlPlanes: readonly MachineSpec[],
   cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
 ): Gate => ({
   id: 'version-skew',
-  title: 'The parts of Kubernetes stay as close to each other as they have to',
-  hint: 'rackwright diff shows the release of each part on each machine.',
+  title: 'Kubernetes components stay within the version skew policy',
+  hint: 'Run rackwright diff to see the version of each component on each machine.',
   holdsLater: true,
   async check(_found, signal) {
-    // An API server that does not come up with its new image is to be given another one.
+    // Skip the API server being upgraded: if it does not start with its new image, it must be possible to give it
+    // another.
     const asked = controlPlanes.filter(({ name }) => what.part !== 'kube-apiserver' || name !== what.on);
     const versions = await readVersions(asked, cluster, signal);
     const silent = asked.find(({ name }) => !versions.apiServers.some((one) => one.name === name));
-    if (silent !== undefined) return wait(`the API server of ${silent.name} does not answer`);
+    if (silent !== undefined) return wait(`the API server on ${silent.name} is unreachable`);
     const reason = skewAgainst(what, versions);
-    // Whoever is behind is on the way: what nobody brings was refused before.
+    // Waiting is enough: a skew that this run does not resolve was refused before it started.
     return reason === undefined ? pass : wait(reason);
   },
 });

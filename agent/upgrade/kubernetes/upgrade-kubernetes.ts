@@ -32,23 +32,23 @@ import { readVersions } from './skew-gate.ts';
 import { ensureKubernetesPath, ensureSkew, type RunningVersions } from './version-skew.ts';
 
 export interface KubernetesOptions extends SettingsOptions, KubernetesPolicy {
-  /** What the same run brings first: a dry run takes that for done. */
+  /** The parts that the same run upgrades first. A dry run assumes that they are done. */
   readonly before?: readonly UpgradePart[];
 }
 
-/** Kubernetes to the release that the rack file names: its control planes one after another, then its nodes. */
+/** Upgrades Kubernetes to the version in the rack file: the control planes one at a time, then the kubelets. */
 export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
   operate({
     async steps(rack) {
       const { spec } = options.rackFile;
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
-      // None of them is one that may not be repeated.
+      // All steps are idempotent, so `--retry` applies to none.
       return [];
     },
     async propose(rack) {
       const { only, approval, answerTimeout: timeout, rackFile } = options;
       const { version } = rackFile.spec.kubernetes;
-      const isWhole = only.length === 0;
+      const isAllMachines = only.length === 0;
       const isOpen = (step: string) => rack.journal.pastOf(step).uncertain;
       const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
       const deps: KubernetesDeps = { ...(await settingsDeps(rack)), controlPlanes, isOpen };
@@ -57,14 +57,14 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const early = outcomeOf(await rack.execute(lookPlan(deps, { asked, controlPlanes, seen, timeout })));
       if (early !== undefined) return { early };
       const ways = asked
-        .map((entry) => ({ entry, images: partsAsked(seen.looks.get(entry.name)?.wanted ?? {}, { isWhole }) }))
+        .map((entry) => ({ entry, images: partsAsked(seen.looks.get(entry.name)?.wanted ?? {}, { isAllMachines }) }))
         .filter(({ images }) => Object.keys(images).length > 0);
       const remember = rememberSettings(rack, (path) => path.startsWith('kubernetes.'));
-      // Nobody is asked for what is so already; that it is so is remembered.
-      const isAll = isWhole && rack.orders.standing().locked.size === 0;
+      // If nothing has to change, there is no prompt; only record that the machines match the rack file.
+      const isAll = isAllMachines && rack.orders.standing().locked.size === 0;
       if (ways.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
       const { behind = [], left = [] } = seen.manifests ?? {};
-      const isManifestOld = behind.length > 0 && isWhole;
+      const isManifestOld = behind.length > 0 && isAllMachines;
       const steps = kubernetesPlan(ways, deps, options, { isManifestOld });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
@@ -74,10 +74,13 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
         ensureReady: async () => {
           const { versions = { apiServers: [], kubelets: [] } } = seen;
           if (left.length > 0)
-            options.emit({ type: 'plan.doubted', reason: `Left to whom they belong now: ${left.join(', ')}.` });
+            options.emit({
+              type: 'plan.doubted',
+              reason: `Skipping objects that Talos no longer manages: ${left.join(', ')}.`,
+            });
           ensureKubernetesPath(versions.apiServers, version);
-          for (const { name } of isWhole ? controlPlanes.slice(0, 1) : asked)
-            ensureSkew({ part: isWhole ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
+          for (const { name } of isAllMachines ? controlPlanes.slice(0, 1) : asked)
+            ensureSkew({ part: isAllMachines ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
           for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
             ensureSupported(name, observation.version, version);
           const uses = await usesOfRemoved(version, controlPlanes, deps.cluster, options.stop);
@@ -92,9 +95,9 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
     },
   });
 
-/** The control plane goes as a whole: of single machines only kubelets are brought. */
-const partsAsked = (images: PartImages, { isWhole }: { readonly isWhole: boolean }): PartImages =>
-  isWhole ? images : Object.fromEntries(Object.entries(images).filter(([part]) => part === 'kubelet'));
+/** The control plane is only upgraded as a whole, so `--machine` upgrades only kubelets. */
+const partsAsked = (images: PartImages, { isAllMachines }: { readonly isAllMachines: boolean }): PartImages =>
+  isAllMachines ? images : Object.fromEntries(Object.entries(images).filter(([part]) => part === 'kubelet'));
 
 interface Seen {
   manifests: ManifestLook | undefined;
@@ -102,7 +105,7 @@ interface Seen {
   versions: RunningVersions | undefined;
 }
 
-/** Every machine, and Kubernetes, have said what runs: then that is in `seen`. */
+/** Steps that read the running versions from Kubernetes and from each machine into `seen`. */
 const lookPlan = (
   deps: KubernetesDeps,
   {
@@ -119,7 +122,7 @@ const lookPlan = (
 ): Plan => [
   {
     id: 'answer/kubernetes',
-    title: 'Kubernetes says what runs',
+    title: 'Read the running Kubernetes versions',
     after: [],
     timeout,
     async check(_past, signal) {
@@ -131,7 +134,7 @@ const lookPlan = (
   },
   ...asked.map((entry) => ({
     id: `answer/${entry.name}`,
-    title: `${entry.name} says what it runs`,
+    title: `Read the Kubernetes images of ${entry.name}`,
     machine: entry.name,
     after: ['answer/kubernetes'],
     timeout,

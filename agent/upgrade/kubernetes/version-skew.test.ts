@@ -7,13 +7,13 @@ const running = (apiServers: readonly string[], kubelets: readonly string[] = []
 });
 
 describe('ensureKubernetesPath', () => {
-  it('lets Kubernetes go to another patch release, and to the next minor, also from the middle of an upgrade', () => {
+  it('allows another patch release or the next minor, also during an upgrade', () => {
     for (const to of ['v1.34.0', 'v1.34.5', 'v1.35.0'])
       expect(() => ensureKubernetesPath(running(['v1.34.1']).apiServers, to)).not.toThrow();
     expect(() => ensureKubernetesPath(running(['v1.35.0', 'v1.34.1']).apiServers, 'v1.35.0')).not.toThrow();
   });
 
-  it('names the way where a minor was left out', () => {
+  it('names the upgrade path when a minor is skipped', () => {
     expect(() => ensureKubernetesPath(running(['v1.32.4']).apiServers, 'v1.35.0')).toThrow(
       expect.objectContaining({
         code: 'agent/kubernetes-path',
@@ -22,7 +22,7 @@ describe('ensureKubernetesPath', () => {
     );
   });
 
-  it('never goes back over a minor, also when only one API server has gone on', () => {
+  it('refuses a minor downgrade, even if only one API server is newer', () => {
     const { apiServers } = running(['v1.34.1', 'v1.35.0']);
     expect(() => ensureKubernetesPath(apiServers, 'v1.34.1')).toThrow(/v1.34.1 is older/);
   });
@@ -38,7 +38,7 @@ describe('skewAgainst', () => {
     { what: apiServer, now: running(['v1.34.1'], ['v1.36.0']), says: /node-1 is newer/ },
     { what: kubelet, now: running(['v1.35.0', 'v1.35.0'], ['v1.32.0']), says: undefined },
     { what: kubelet, now: running(['v1.35.0', 'v1.34.1']), says: /cp-2 runs v1.34.1/ },
-  ])('$what.part beside $now: $says', ({ what, now, says }) => {
+  ])('$what.part with $now: $says', ({ what, now, says }) => {
     const reason = skewAgainst(what!, now);
     if (says === undefined) expect(reason).toBeUndefined();
     else expect(reason).toMatch(says);

@@ -4,8 +4,9 @@ import type { Allowances } from '../../disruption/gates/allowances.ts';
 import { onlyControlPlane, reasonNotToStop } from '../../disruption/gates/etcd-majority-gate.ts';
 
 /**
- * The other control planes have a majority of etcd by themselves. Unlike before an upgrade the member of this machine may be ill: that
- * may be why it goes back. `askOthers` is absent when there are none.
+ * Requires the other control planes to have etcd quorum on their own. Unlike before an upgrade, this machine's member
+ * may be unhealthy, which may be the reason for the rollback. `askOthers` is absent if there are no other control
+ * planes.
  */
 export const othersHoldGate = ({
   name,
@@ -16,7 +17,7 @@ export const othersHoldGate = ({
   readonly askOthers: ((signal: AbortSignal) => Promise<EtcdCluster>) | undefined;
 }): Gate => ({
   id: 'etcd-majority',
-  title: 'The other control planes have a majority of etcd',
+  title: 'The other control planes have etcd quorum',
   isFinal: true,
   async check(_found, signal) {
     if (askOthers === undefined) {

@@ -13,8 +13,9 @@ import { systemBefore } from '../talos/steps/upgrade-past.ts';
 import { notFromOutside, silentGate } from './silent-gate.ts';
 
 /**
- * For a machine that has not come back from its upgrade: off, on, and its old system from the boot menu. `undefined` when it answers.
- * `gates`: what else has to hold when its power is cut. Fault `agent/no-boot-menu`.
+ * Plans the recovery of a machine that did not return from its upgrade: power off, power on, and select the previous
+ * version in the boot menu. Returns `undefined` if the machine is reachable. `gates` are additional gates for the
+ * power-off. Fault `agent/no-boot-menu`.
  */
 export async function proposeOldBoot(
   rack: OpenRack,
@@ -29,27 +30,27 @@ export async function proposeOldBoot(
   if (await answers(rack.options.stop)) return undefined;
   const wanted = systemBefore(rack.journal, name);
   if (wanted === undefined)
-    throw notFromOutside({ name, why: 'this computer knows of no upgrade that it has not come back from' });
+    throw notFromOutside({ name, why: 'the local journal has no unfinished upgrade of this machine' });
   const power = await rack.power(entry);
   const { followConsole } = power ?? {};
   if (power === undefined || followConsole === undefined)
-    throw notFromOutside({ name, why: 'the rack file names no management controller that shows its serial console' });
+    throw notFromOutside({ name, why: 'the rack file names no BMC with a serial console for it' });
   const silent = silentGate(name, { kube: rack.cluster.kube, answers });
   const off = switchOff({ name, power, how: 'hard', after: [], clock, gates: [...gates, silent] });
   const plan: Plan = [
     off,
     {
       id: `boot-menu/${name}`,
-      title: `${name} is switched on, and Talos ${wanted.version} is picked in its boot menu`,
+      title: `Power on ${name} and select Talos ${wanted.version} in the boot menu`,
       machine: name,
       after: [off.id],
       timeout: minutes(30),
       async check(_past, signal) {
         if (await answers(signal)) return done;
-        return (await power.status(signal)) === 'off' ? todo('is off') : blocked('boots');
+        return (await power.status(signal)) === 'off' ? todo('powered off') : blocked('booting');
       },
       apply: (_found, signal) => bootFromMenu({ name, power: { ...power, followConsole }, wanted, clock }, signal),
     },
   ];
-  return proposeSteps(rack, plan, { machines: [entry], approval, done: `${name} answers` });
+  return proposeSteps(rack, plan, { machines: [entry], approval, done: `${name} is reachable` });
 }

@@ -13,16 +13,16 @@ import { handOver } from '../../disruption/forfeit-leadership.ts';
 const sameAgain = defineFault<{ name: string; runs: string }>('agent/rolled-back-in-vain', {
   kind: 'operator',
   exitCode: 7,
-  title: ({ name, runs }) => `${name} was rolled back, has booted, and still takes ${runs}`,
-  state: () => 'It runs, and pods may not be sent to it yet.',
+  title: ({ name, runs }) => `${name} was rolled back and rebooted, but still boots ${runs}`,
+  state: () => 'The machine is running and still cordoned.',
   remedy: ({ name }) =>
-    `See at its console which entries the boot menu has. If there is another one, pick it, then run rackwright rollback ${name} again.`,
+    `Check the boot menu on its console. If it has another entry, select it, then run rackwright rollback ${name} again.`,
 });
 
-/** What the check found out for the gates and the effect. */
+/** What the step's check passes to its gates and to `apply`. */
 export interface SystemToLeave {
   readonly observation: TalosObservation;
-  /** The other system is the default already, and only has to be booted. */
+  /** The other boot entry is already the default, so only a reboot is needed. */
   readonly isSwitched: boolean;
 }
 
@@ -35,14 +35,14 @@ export interface RollBackSystem {
 }
 
 /**
- * The machine takes its other system, and not the one any more that is its default now. That is the way back from an upgrade; where
- * somebody has picked the old system in the boot menu, it makes that the default, which Talos itself never does.
+ * Switches the machine from its default boot entry to the other one. This rolls back an upgrade. If the previous
+ * version was selected in the boot menu, it makes that entry the default, which Talos never does by itself.
  */
 export function rollBackSystem({ entry, after, find, talos, gates }: RollBackSystem): Step {
   const { name, role } = entry;
   return defineStep<SystemToLeave>({
     id: rollbackStepId(name),
-    title: `${name} boots its other system`,
+    title: `Roll back ${name} to the previous Talos version`,
     machine: name,
     after,
     timeout: minutes(30),
@@ -51,20 +51,20 @@ export function rollBackSystem({ entry, after, find, talos, gates }: RollBackSys
     async check(past, signal) {
       const observation = await find(entry, signal);
       const { mode, stage, bootMark, version } = observation;
-      if (mode === 'maintenance') return blocked('is in maintenance mode, and has no system on its disk that it runs');
+      if (mode === 'maintenance') return blocked('is in maintenance mode and not running from its disk');
       if (stage === 'rebooting') return blocked(stage);
       const { booted, next = '' } = await talos(entry, (client) => readBootEntries(client, { signal }));
       const told = past.uncertain ? past.memory : undefined;
       const isSame = (one: string | undefined, other = '') => one?.toLowerCase() === other.toLowerCase();
       if (told !== undefined && told['bootMark'] !== bootMark) {
-        // Without UEFI nobody tells entries apart, and the version has to do.
+        // Without UEFI there are no boot entries, so compare versions instead.
         const isThere = told['away'] === '' ? version !== told['version'] : !isSame(next, told['away']);
         if (isThere && (told['away'] === '' || !isSame(booted, told['away']))) return done;
         throw sameAgain({ name, runs: booted ?? version });
       }
       const away = told?.['away'] ?? next;
-      return todo(`runs ${booted ?? version}, and its next boot takes ${next === '' ? 'the same' : next}`, {
-        // It was switched already, and the run ended before it booted: once more would switch it back.
+      return todo(`runs ${booted ?? version}; its default boot entry is ${next === '' ? 'the same' : next}`, {
+        // If an earlier run switched the entry and ended before the reboot, a second rollback would switch it back.
         found: { observation, isSwitched: away !== '' && !isSame(next, away) },
         memory: { bootMark, version, away },
         untouched: true,

@@ -31,15 +31,17 @@ import { proposeOldBoot } from './propose-old-boot.ts';
 import { rollBackSystem } from './roll-back-system.ts';
 
 export interface RollbackOptions extends RackOptions, Allowances {
-  /** Its name in the rack file. */
+  /** The machine's name in the rack file. */
   readonly machine: string;
-  /** It does not answer: its old system is picked in its boot menu first. */
+  /** `--boot-menu`: the machine is unreachable, so select the previous version in its boot menu first. */
   readonly isByMenu: boolean;
   readonly approval: Approval;
   readonly answerTimeout: Millis;
 }
 
-/** One machine back to the system that it had before its upgrade, and healthy there. Never throws. */
+/**
+ * Rolls one machine back to the Talos version it had before its upgrade, and waits until it is healthy. Never throws.
+ */
 export const runRollback = (given: RollbackOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(given, ports, (options) => giveBackCordons(rollback(options)));
 
@@ -102,7 +104,7 @@ function rollbackPlan(
   const { kube, talos } = cluster;
   const open = (after: readonly string[]) => {
     const settle = settleUpgrade(entry, deps, { after });
-    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true });
+    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id], { isRepaired: true });
     return [settle, uncordon, ...volumesAfterReturn(name, { spec, kube }, [uncordon.id])];
   };
   if (isBack) return open([]);
@@ -124,7 +126,10 @@ function rollbackPlan(
   return [...before, back, ...open([back.id])];
 }
 
-/** Talos, or a rollback that was broken off later, may have made the old system the default: a rollback would lead forth to the broken one then. */
+/**
+ * Whether the previous version is already the default boot entry, set by Talos or by an interrupted rollback. Another
+ * rollback would then select the broken version.
+ */
 async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: MachineSpec): Promise<boolean> {
   const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
   const isUnderWay = journal.pastOf(rollbackStepId(entry.name)).uncertain;
@@ -132,7 +137,7 @@ async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: Ma
   return !isUnderWay && next !== undefined && next.toLowerCase() === before?.toLowerCase();
 }
 
-/** Pods on a node that does not answer Kubernetes never end there: nobody waits for them. */
+/** Skips the drain of a NotReady node, whose pods would never terminate. */
 const drainIfAlive = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 'cluster'>): Step => ({
   ...drain,
   check: async (past, signal) => {
@@ -141,7 +146,7 @@ const drainIfAlive = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 
   },
 });
 
-/** What the machine runs now, and what it takes next: as it says itself. */
+/** Describes the version and default boot entry that the machine reports. */
 async function describeNow(
   { cluster, options }: OpenRack,
   seen: Exclude<Awaited<ReturnType<typeof lookAtSystems>>, { early: unknown }>,
@@ -153,7 +158,7 @@ async function describeNow(
   const target = upgradeTarget(options.rackFile.spec);
   const wish = runsTarget(observation, target)
     ? ''
-    : `. The rack file still wants ${systemName(target)}: put talos.version back, or the next upgrade brings it again`;
-  const boots = next === undefined ? '' : `, and its next boot takes ${next}`;
+    : `. The rack file still specifies ${systemName(target)}: revert talos.version, or the next upgrade will install it again`;
+  const boots = next === undefined ? '' : `; its default boot entry is ${next}`;
   return `${entry.name} runs Talos ${systemName(systemOf(observation))}${boots}${wish}`;
 }

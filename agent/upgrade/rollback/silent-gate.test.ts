@@ -9,13 +9,13 @@ const nodeIs = (status: string): UseKube => {
 };
 const away: UseKube = () => Promise.reject(new Error('no route'));
 
-describe('the power of a machine was cut that had come back meanwhile', () => {
+describe('silentGate', () => {
   it.each([
-    ['stops when Talos answers', nodeIs('Unknown'), true, 'stop'],
-    ['stops when only Kubernetes hears it', nodeIs('True'), false, 'stop'],
-    ['stops when Talos answers and Kubernetes is away', away, true, 'stop'],
-    ['passes when nobody hears it', nodeIs('Unknown'), false, 'pass'],
-    ['passes when Kubernetes is away with it', away, false, 'pass'],
+    ['stops when Talos is reachable', nodeIs('Unknown'), true, 'stop'],
+    ['stops when only Kubernetes reports the node Ready', nodeIs('True'), false, 'stop'],
+    ['stops when Talos is reachable and Kubernetes is not', away, true, 'stop'],
+    ['passes when Talos is unreachable and the node is NotReady', nodeIs('Unknown'), false, 'pass'],
+    ['passes when both Talos and Kubernetes are unreachable', away, false, 'pass'],
   ])('%s', async (_, kube, isHeard, kind) => {
     const gate = silentGate('a', { kube, answers: async () => isHeard });
     expect(await gate.check(undefined, new AbortController().signal)).toMatchObject({ kind });

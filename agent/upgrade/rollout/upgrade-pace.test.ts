@@ -6,31 +6,35 @@ const named = (name: string) => ({ name, role: name.startsWith('cp') ? 'controlp
 const machines = ['cp-1', 'cp-2', 'w-1', 'w-2', 'w-3', 'w-4', 'w-5'].map(named);
 const waves = (more: Partial<Waves>, all = machines) =>
   wavesOf(all, {
-    ...{ canary: undefined, workers: { count: 1 }, allWorkers: 5, begun: [], isAlone: () => false },
+    canary: undefined,
+    workers: { count: 1 },
+    allWorkers: 5,
+    begun: [],
+    isAlone: () => false,
     ...more,
   }).map((wave) => wave.map(({ name }) => name).join('+'));
 
 describe('wavesOf', () => {
-  it('takes one machine after the other unless it is told otherwise', () => {
+  it('upgrades one machine at a time by default', () => {
     expect(waves({})).toEqual(machines.map(({ name }) => name));
   });
 
-  it('takes so many workers together, and never two control planes', () => {
+  it('batches the given number of workers, and never two control planes', () => {
     expect(waves({ workers: { count: 2 } })).toEqual(['cp-1', 'cp-2', 'w-1+w-2', 'w-3+w-4', 'w-5']);
     expect(waves({ workers: { percent: 60 } })).toEqual(['cp-1', 'cp-2', 'w-1+w-2+w-3', 'w-4+w-5']);
     expect(waves({ workers: { percent: 1 } })).toHaveLength(7);
   });
 
-  it('takes no workers of two failure domains together', () => {
+  it('does not batch workers from different failure domains', () => {
     const placed = machines.map((one, at) => ({ ...one, failureDomain: { rack: `r-${at % 2}` } }));
     expect(waves({ workers: { count: 2 } }, placed)).toEqual(['cp-1', 'cp-2', 'w-1+w-3', 'w-5', 'w-2+w-4']);
   });
 
-  it('takes the canary first, and by itself', () => {
+  it('upgrades the canary first and alone', () => {
     expect(waves({ canary: 'w-3', workers: { count: 4 } })).toEqual(['w-3', 'cp-1', 'cp-2', 'w-1+w-2+w-4+w-5']);
   });
 
-  it('takes first what an earlier run has begun, whoever is the canary now', () => {
+  it('resumes unfinished machines first, even before the canary', () => {
     const begun = ['w-2', 'w-4'];
     expect(waves({ begun, canary: 'w-1', workers: { count: 9 } })).toEqual([
       'w-2+w-4',
@@ -41,7 +45,7 @@ describe('wavesOf', () => {
     ]);
   });
 
-  it('takes a machine that may hold copies of volumes beside no other', () => {
+  it('upgrades a machine that may hold volume replicas alone', () => {
     const isAlone = (name: string) => name === 'w-2';
     expect(waves({ workers: { count: 9 }, isAlone })).toEqual(['cp-1', 'cp-2', 'w-1+w-3+w-4+w-5', 'w-2']);
   });

@@ -3,33 +3,35 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import type { TimeWindow } from '../../../core/values/time-window.ts';
 
-/** How fast an upgrade goes, as far as the operator says. */
+/** The operator's flags that control the pace of a rollout. */
 export interface UpgradePace {
-  /** Goes first and by itself. */
+  /** `--canary`: the machine that goes first, alone. */
   readonly canary: string | undefined;
-  /** How many workers go down together: a number, or a share of all workers in percent. */
+  /** `--workers`: how many workers go down together, as a count or a percentage of all workers. */
   readonly workers: { readonly count: number } | { readonly percent: number };
-  /** How long machines have to stay well before the next ones are begun. */
+  /** `--soak`: how long machines must stay healthy before the next ones start. */
   readonly soak: Millis;
-  /** No machine is begun outside of it. */
+  /** `--window`: the maintenance window, outside which no machine starts. */
   readonly window: TimeWindow | undefined;
 }
 
 export interface Waves extends Pick<UpgradePace, 'canary' | 'workers'> {
-  /** All workers of the cluster, of which a share is a share. */
+  /** The number of workers in the cluster, which is the base of a percentage. */
   readonly allWorkers: number;
-  /** Machines that an earlier run has not brought to their end. */
+  /** Machines that an earlier run left unfinished. */
   readonly begun: readonly string[];
-  /** Machines that must not be missed together with any other. */
+  /** Whether a machine must not be down together with any other. */
   readonly isAlone: (name: string) => boolean;
 }
 
 /**
- * Machines that go down together, in the order of `machines`. The canary, every control plane, and whoever may have copies of volumes
- * go by themselves: what is asked before one goes down is not true any more when another one has just gone.
+ * Groups machines into batches that go down together, in the order of `machines`. The canary, each control plane, and
+ * each machine that may hold volume replicas go alone, because their gate results would not hold once another machine
+ * has gone down.
  */
 export function wavesOf(machines: readonly MachineSpec[], waves: Waves): readonly (readonly MachineSpec[])[] {
-  // Whatever the flags and the leader of etcd are by now: one that has failed has to stop the run before another one is touched.
+  // Unfinished machines go first, regardless of the current flags and etcd leader: a failed one must stop the run
+  // before another is touched.
   const { begun = [], rest = [] } = Object.groupBy(machines, ({ name }) =>
     waves.begun.includes(name) ? 'begun' : 'rest',
   );
@@ -45,7 +47,7 @@ function inWaves(
   const others = machines.filter(({ name }) => name !== canary);
   const isSingle = ({ role, name }: MachineSpec) => role === 'controlplane' || isAlone(name);
   const together = others.filter((entry) => !isSingle(entry));
-  // Replicas are spread over failure domains so that they outlive one of them, and not two.
+  // Batch within one failure domain: replicas are spread to survive the loss of one domain, not two.
   const domains = limit === 1 ? [together] : [...Map.groupBy(together, zoneOf).values()];
   const chunks = domains.flatMap((all) =>
     Array.from({ length: Math.ceil(all.length / limit) }, (_, at) => all.slice(at * limit, (at + 1) * limit)),

@@ -8,19 +8,19 @@ export interface WaitForWindow {
   readonly after: readonly string[];
   readonly window: TimeWindow;
   readonly clock: Pick<Clock, 'now'>;
-  /** Whether it was told to go down by an earlier run: that is brought to its end at any time. */
+  /** Whether an earlier run already asked the machine to go down. Such a machine is finished at any time of day. */
   readonly isBegun: () => boolean;
 }
 
-/** No machine is begun outside of the window; one that was begun goes on. */
+/** Waits for the maintenance window before a machine starts. A machine that is already in progress continues. */
 export function waitForWindow({ name, after, window, clock, isBegun }: WaitForWindow): Step {
   const [from, to] = [timeText(window.from), timeText(window.to)];
   return {
     id: `window/${name}`,
-    title: `${name} is begun between ${from} and ${to}`,
+    title: `Wait for the maintenance window (${from} to ${to}) for ${name}`,
     machine: name,
     after,
     timeout: minutes(24 * 60),
-    check: async () => (isBegun() || isInWindow(window, clock.now()) ? done : blocked(`waits for ${from}`)),
+    check: async () => (isBegun() || isInWindow(window, clock.now()) ? done : blocked(`waiting until ${from}`)),
   };
 }

@@ -1,4 +1,5 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { learnedMinutes } from '../../../rack/memory/learned-minutes.ts';
 import { estimatedMinutes } from '../../../rack/run/estimate-steps.ts';
 import { installedMachines } from '../../../rack/run/installed-machines.ts';
@@ -7,8 +8,8 @@ import type { Allowances } from '../../disruption/gates/allowances.ts';
 import { onlyControlPlane } from '../../disruption/gates/etcd-majority-gate.ts';
 
 /**
- * Says before anybody is asked what stands still while the only control plane boots. Fault `agent/only-control-plane` unless the
- * operator gave a reason for that. `booting`: the machines that go down.
+ * Warns, before the confirmation prompt, about the API downtime while the only control plane reboots. `booting` lists
+ * the machines that will reboot. Fault `agent/only-control-plane` unless `--outage` is given.
  */
 export function announceOutage(
   rack: Pick<OpenRack, 'memory' | 'options' | 'journal'>,
@@ -21,7 +22,7 @@ export function announceOutage(
   const minutes = estimatedMinutes('upgrade', learnedMinutes(rack.journal.entries));
   rack.options.emit({
     type: 'plan.doubted',
-    reason: `${name} is the only control plane: for about ${minutes} minutes Kubernetes answers nobody, and no pod is started or moved. Pods on other machines go on.`,
+    reason: `${name} is the only control plane: the Kubernetes API will be unavailable for about ${plural(minutes, 'minute')}, and no pod will be started or rescheduled. Pods on other nodes keep running.`,
   });
   if (outageBecause === undefined) throw onlyControlPlane({ name });
 }

@@ -10,13 +10,16 @@ import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { etcdLeader } from './etcd-leader.ts';
 import { upgradeOrder } from './upgrade-order.ts';
 
-/** A machine of the cluster, and what it runs. */
+/** A machine of the cluster and its observed state. */
 export interface SeenMachine {
   readonly entry: MachineSpec;
   readonly observation: TalosObservation;
 }
 
-/** What the machines run that are asked for, in the order in which they are upgraded; or how the run ended while one was silent. */
+/**
+ * Reads the Talos version of the selected machines and returns them in upgrade order. Returns the run's outcome instead
+ * if one is unreachable.
+ */
 export async function lookAtSystems(
   rack: OpenRack,
   { only, answerTimeout: timeout }: { readonly only: readonly string[]; readonly answerTimeout: Millis },
@@ -31,7 +34,7 @@ export async function lookAtSystems(
   });
 }
 
-/** Every machine has said what it runs: then that is in `seen`. */
+/** Steps that read each machine's state into `seen`. */
 function answerPlan(
   { watch, options }: OpenRack,
   seen: Map<string, TalosObservation>,
@@ -41,13 +44,13 @@ function answerPlan(
   const inTurn = fewAtOnce();
   return machines.map((entry) => ({
     id: `answer/${entry.name}`,
-    title: `${entry.name} says what it runs`,
+    title: `Read the Talos version of ${entry.name}`,
     machine: entry.name,
     after: [],
     timeout,
     async check(_past, signal) {
       const observation = await inTurn(() => find(entry, signal));
-      if (observation.mode === 'maintenance') return blocked('is in maintenance mode, and no machine of the cluster');
+      if (observation.mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       seen.set(entry.name, observation);
       return done;
     },

@@ -14,12 +14,15 @@ const never = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 const entries = { booted: 'Talos-v1.13.9.efi', next: 'Talos-v1.13.10.efi' };
 
-/** The way of cp-1 from v1.13.8 to v1.13.9, while it is seen like this. */
+/** The steps that upgrade cp-1 from v1.13.8 to v1.13.9, with `see` as its observed state. */
 function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
   const clock = new VirtualClock();
   const frozen: string[] = [];
   const deps = {
-    ...{ spec, clock, cluster: {}, claim: { gate: { check: async () => pass } } },
+    spec,
+    clock,
+    cluster: {},
+    claim: { gate: { check: async () => pass } },
     target: { version: 'v1.13.9', image: '' },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
     isBegun: () => true,
@@ -33,14 +36,14 @@ function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
   return { clock, frozen, step, ask };
 }
 
-describe.each(['mend', 'settle'])('the step %s, after the new system has answered', (kind) => {
-  it('talm#175: takes no healthy machine for upgraded that has gone back to its old system', async () => {
+describe.each(['mend', 'settle'])('the %s step, after the new version has responded', (kind) => {
+  it('fails for a healthy machine that fell back to the previous version (talm#175)', async () => {
     const { step, frozen } = wayFor(() => ({}));
     await expect(step(kind).check(never, signal)).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
     expect(frozen).toHaveLength(1);
   });
 
-  it('freezes a machine that falls silent, before its own time is over', async () => {
+  it('marks an unreachable machine as failed before the step times out', async () => {
     const { step, clock, frozen } = wayFor(() => {
       throw noAnswer({ name: entry.name, silent: [entry.address], reasons: [] });
     });
@@ -51,36 +54,36 @@ describe.each(['mend', 'settle'])('the step %s, after the new system has answere
   });
 });
 
-describe('the way of a machine', () => {
-  it('tells a dry run of no fallback of one that nobody has begun', async () => {
+describe('the upgrade steps of a machine', () => {
+  it('report no fallback in a dry run for a machine that has not started', async () => {
     const { step, frozen } = wayFor(() => ({ stage: 'booting' }), { isBegun: () => false });
     expect([(await step('settle').check(never, signal)).kind, frozen]).toEqual(['blocked', []]);
   });
 
-  it('empties none that Talos does not call ready', async () => {
+  it('do not cordon a node that Talos reports as not ready', async () => {
     const { ask } = wayFor(() => ({ unmetConditions: ['time: time is not synced'] }));
     expect(await ask('cordon', 'machine-well')).toEqual({
       kind: 'wait',
-      reason: 'cp-1 waits for time: time is not synced',
+      reason: 'cp-1 is waiting for time: time is not synced',
     });
     expect(await wayFor(() => ({ unmetConditions: [] })).ask('cordon', 'machine-well')).toMatchObject(pass);
   });
 
-  it('gives no pods to one whose next boot takes another system than the one that runs', async () => {
+  it('do not uncordon a node whose default boot entry is not the running one', async () => {
     const { ask } = wayFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
     expect(await ask('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
   });
 
   it.each([
-    { what: 'boots a control plane when etcd is still well', isHealthy: true, calls: ['write', 'reboot'] },
-    { what: 'boots no control plane when another member has failed', isHealthy: false, calls: ['write'] },
+    { what: 'reboot a control plane when etcd is still healthy', isHealthy: true, calls: ['write', 'reboot'] },
+    { what: 'do not reboot a control plane when another member has failed', isHealthy: false, calls: ['write'] },
     {
-      what: 'boots no machine when LINSTOR has lost sight of copies',
+      what: 'do not reboot a machine when LINSTOR no longer reports its replicas',
       isHealthy: true,
       isBlind: true,
       calls: ['write'],
     },
-  ])('$what behind its installer', async ({ isHealthy, isBlind = false, calls }) => {
+  ])('$what after the image is written', async ({ isHealthy, isBlind = false, calls }) => {
     const called: string[] = [];
     const client = {
       lifecycleUpgrade: async () => void called.push('write'),

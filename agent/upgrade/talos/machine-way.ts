@@ -21,7 +21,7 @@ import { replaceSystem } from './steps/replace-system.ts';
 import { findOnNewSystem } from './steps/watch-return.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
 
-/** The steps of one machine, each after the one before it. `beside`: those that go down with it. */
+/** The upgrade steps of one machine, in sequence. `beside` lists all machines that go down together. */
 export function wayOf(
   entry: MachineSpec,
   deps: UpgradeDeps,
@@ -37,7 +37,7 @@ export function wayOf(
     failedUpgradeGate(name, kube, policy),
   ];
   const lastGates = gates.filter(({ id }) => id === 'drbd' || id === 'etcd-majority');
-  // A machine that runs the new system already is not emptied once more by a run that goes on.
+  // A resumed run does not drain a machine that already runs the target version.
   const unlessThere = (step: Step): Step => ({
     ...step,
     check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
@@ -62,13 +62,19 @@ export function wayOf(
   const findUpgraded = findOnNewSystem({ entry, target, find, clock, keepEvidence }, deps.isBegun);
   const mend = mendFor(entry, deps, { find: findUpgraded, after: [replace.id] });
   const settle = settleUpgrade(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [mend.id] });
-  const uncordon = behind(nextBootGate(entry, deps), uncordonAfterUpgrade(name, kube, [settle.id], { isMended: true }));
+  const uncordon = behind(
+    nextBootGate(entry, deps),
+    uncordonAfterUpgrade(name, kube, [settle.id], { isRepaired: true }),
+  );
   return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { spec, kube }, [uncordon.id])];
 }
 
 const behind = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
 
-/** A newer Talos may want of a config what the one before did not know: a probe, where there is no gateway. */
+/**
+ * Adds config that a newer Talos needs and the previous one did not support, such as a network probe when there is no
+ * gateway.
+ */
 function mendFor(
   entry: MachineSpec,
   { spec, cluster, keepConfig, tell }: UpgradeDeps,
@@ -78,9 +84,9 @@ function mendFor(
   return {
     ...mend,
     id: `mend/${entry.name}`,
-    title: `The settings of ${entry.name} fit its new Talos`,
+    title: `Adapt the machine config of ${entry.name} to the new Talos version`,
     machine: entry.name,
-    // Longer than a machine may stay away: that is to be told as such.
+    // Longer than the limit for a machine to return, so that the more specific fault is reported.
     timeout: minutes(30),
     async check(past, signal) {
       await find(entry, signal);
@@ -89,14 +95,17 @@ function mendFor(
   };
 }
 
-/** Who puts `talos.version` back behind a failed upgrade has a machine that runs it, and whose next boot may take the broken system. */
+/**
+ * Checks the boot entry before the uncordon. If `talos.version` is reverted after a failed upgrade, the machine runs
+ * the target version, but its default boot entry may still be the broken one.
+ */
 function nextBootGate(entry: MachineSpec, { cluster, find, target }: UpgradeDeps): Gate {
   const gate = bootEntryGate(entry.name);
   return {
     ...gate,
     holdsLater: true,
     async check(_found, signal) {
-      // A dry run asks before the boot, when what waits may be ours.
+      // A dry run evaluates this before the reboot, when the pending entry may belong to this upgrade.
       if (!runsTarget(await find(entry, signal), target)) return pass;
       const entries = await cluster.talos(entry, (client) => readBootEntries(client, { signal }));
       return gate.check({ entries, isWritten: false }, signal);

@@ -8,8 +8,8 @@ import type { SeenMachine } from './look-at-systems.ts';
 import { stagePlan } from './upgrade-plan.ts';
 
 /**
- * Only what can be done at any hour: the installer onto every machine. It is not written beside the system that runs, since any power
- * cut would boot it then (docs/decisions/0062).
+ * Plans `--stage`, which is safe at any time: it only pre-pulls the installer on every machine. The new image is not
+ * written to disk, because any power cut would then boot it.
  */
 export async function proposeStage(
   { options, watch, cluster }: OpenRack,
@@ -22,11 +22,11 @@ export async function proposeStage(
   const viewed = { spec: { ...spec, machines }, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() };
   return {
     view: { ...(await viewPlan(viewed, plan)), estimatedMinutes: estimatePlan(plan) },
-    // Nothing on a machine is otherwise afterwards.
+    // No confirmation is needed, because nothing that a machine runs changes.
     ask: async () => undefined,
     assumed: undefined,
     plan: () => plan,
-    done: `${machines.map(({ name }) => name).join(', ')} ${machines.length === 1 ? 'has' : 'have'} the installer of Talos ${target.version}, and run what they ran`,
+    done: `Talos ${target.version} installer pre-pulled on ${machines.map(({ name }) => name).join(', ')}; nothing was upgraded`,
     next: options.resumeCommand.replace(/ --stage(?= |$)/, ''),
   };
 }

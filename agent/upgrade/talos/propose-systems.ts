@@ -31,7 +31,7 @@ import { hasGoneBack } from './steps/upgrade-past.ts';
 import { upgradePlan } from './upgrade-plan.ts';
 import { upgradeDeps } from './upgrade-site.ts';
 
-/** Machines to the Talos of the rack file: what that takes, and what has to be so before. */
+/** Plans the upgrade of machines to the rack file's Talos version, with its preconditions. */
 export async function proposeSystems(
   rack: OpenRack,
   options: UpgradeOptions,
@@ -41,11 +41,11 @@ export async function proposeSystems(
   const { spec } = options.rackFile;
   const target = upgradeTarget(spec);
   const behind = seen.filter(({ observation }) =>
-    // On a way over several releases nobody goes back to one of them.
+    // With `--through`, a machine that is ahead of an intermediate version is not downgraded to it.
     through === undefined ? !runsTarget(observation, target) : isBehind(observation, target),
   );
   for (const { entry, observation } of behind) ensureOneStep(entry.name, observation.version, target.version);
-  // One that has the new system already may still be cordoned by a run that was ended there.
+  // A machine that already runs the new version may still be cordoned by an interrupted run.
   const cordoned = (await askCordoned(rack)).map(({ metadata }) => metadata.name);
   const isSoakOpen = options.pace.soak > 0 && behind.length > 0;
   const unseen = [
@@ -56,7 +56,7 @@ export async function proposeSystems(
     cordoned.includes(name) || (unseen.includes(name) && runsTarget(observation, target));
   const going = seen.filter((one) => behind.includes(one) || isOpen(one));
   const machines = going.map(({ entry }) => entry);
-  // Somebody has brought all of them there by other means: from now on that is what the cluster is.
+  // All machines already run the target, perhaps upgraded by other means: record it as the cluster's version.
   if (machines.length === 0 && only.length === 0 && !options.readOnly) await keepSettings(rack, 'the machines');
   const mayHaveDrbd = ({ observation: { image } }: SeenMachine) => image?.extensions.includes('drbd') ?? true;
   const waves = wavesOf(machines, {
@@ -85,7 +85,10 @@ export async function proposeSystems(
   };
 }
 
-/** What the operator is asked for: the system of each machine, before and after, and how long it takes on this rack. */
+/**
+ * Builds the plan shown to the operator: each machine's current and target version, and a duration estimate for this
+ * rack.
+ */
 async function viewUpgrade(
   { options, watch, journal }: OpenRack,
   {
@@ -107,7 +110,7 @@ async function viewUpgrade(
   return { ...view, machines: view.machines.map(withChange), estimatedMinutes: estimatePlan(plan, learned) };
 }
 
-/** Asks, unless this goes on with what was begun, and remembers what the cluster is to be from now on. */
+/** Prompts for confirmation, unless this resumes an interrupted upgrade, and records the target version. */
 async function approveUpgrade(
   rack: OpenRack,
   {
@@ -126,7 +129,7 @@ async function approveUpgrade(
   const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
     memory.upgradeOf(name).isUncertain || hasGoneBack(journal, name, observation);
   const again = behind.filter((one) => memory.upgradeOf(one.entry.name).isConfirmed && !isOpen(one));
-  // Who was upgraded before and not let go again was in no plan that is broken off.
+  // A machine whose previous upgrade completed is not part of an interrupted plan, so it needs a new approval.
   if (again.length === 0 && (behind.length === 0 || behind.some(isOpen))) return;
   const by = await askApproval(view, [], options.approval);
   await keepSettings(rack, by, view.digest);

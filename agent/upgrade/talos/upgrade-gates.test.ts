@@ -14,7 +14,7 @@ import { defaultPolicy } from '../default-policy.fixture.ts';
 import { upgradePlan } from './upgrade-plan.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
 
-/** A cluster right before cp-1 goes down for its upgrade. */
+/** The state of a cluster right before cp-1 goes down for its upgrade. */
 interface World {
   readonly entries: BootEntries;
   /** Names of nodes that are not Ready. */
@@ -22,55 +22,59 @@ interface World {
   readonly etcd: Partial<EtcdCluster['members'][number]>;
   readonly drbd: readonly string[];
   readonly holder: string | undefined;
-  /** What the node of cp-1 says of an upgrade that failed. */
+  /** The failed-upgrade annotation of Node cp-1. */
   readonly failure: string | undefined;
-  /** What is wrong with the API servers of the other control planes. */
+  /** The problem of the API servers on the other control planes. */
   readonly apiProblem: string | undefined;
 }
 const healthy: World = {
-  ...{ entries: { booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }, away: [], etcd: {}, drbd: [] },
-  ...{ holder: undefined, failure: undefined, apiProblem: undefined },
+  entries: { booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' },
+  away: [],
+  etcd: {},
+  drbd: [],
+  holder: undefined,
+  failure: undefined,
+  apiProblem: undefined,
 };
 
-/** What people of other tools complained about, and the gates that keep it from happening here. */
+/** Incidents reported for other tools, and the gates that prevent them here. */
 const complaints: readonly {
   readonly complaint: string;
   readonly gates: readonly string[];
   readonly when: Partial<World>;
 }[] = [
   {
-    complaint: 'omni#1552: a machine that had fallen back was upgraded again, and the system that ran was deleted',
+    complaint: 'omni#1552: a machine that had fallen back was upgraded again, which deleted the running image',
     gates: ['boot-entry'],
     when: { entries: { booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.9.efi' } },
   },
   {
-    complaint:
-      'omni#1552: a machine that had fallen back was upgraded again, here by somebody whose journal does not know',
+    complaint: 'omni#1552: a machine that had fallen back was upgraded again from another computer',
     gates: ['failed-upgrade'],
     when: { failure: 'cp-1 was upgraded to v1.13.9, rebooted, and runs v1.13.8 again' },
   },
   {
-    complaint: 'omni#509: a machine went back to the system before by itself, long after its upgrade was called done',
+    complaint: 'omni#509: a machine fell back long after its upgrade was reported as done',
     gates: ['boot-entry'],
     when: { entries: { ...healthy.entries, fallback: 'Talos-v1.13.7.efi' } },
   },
   {
-    complaint: 'talos#7423: a control plane was upgraded while another member of etcd was not well',
+    complaint: 'talos#7423: a control plane was upgraded while another etcd member was unhealthy',
     gates: ['etcd-majority'],
     when: { etcd: { isHealthy: false } },
   },
   {
-    complaint: 'talos#5794: a control plane was upgraded while another was still a learner of etcd',
+    complaint: 'talos#5794: a control plane was upgraded while another was still an etcd learner',
     gates: ['etcd-majority'],
     when: { etcd: { isLearner: true } },
   },
   {
-    complaint: 'cluster-api#10125: two control planes were away at the same time, and the cluster did not come back',
+    complaint: 'cluster-api#10125: two control planes were down at once, and the cluster did not recover',
     gates: ['one-control-plane'],
     when: { away: ['cp-2'] },
   },
   {
-    complaint: 'the last API server that worked went down with its machine, while all nodes were Ready',
+    complaint: 'the last working API server went down with its machine while all nodes were Ready',
     gates: ['api-survives'],
     when: { apiProblem: 'is Running: CrashLoopBackOff' },
   },
@@ -80,12 +84,12 @@ const complaints: readonly {
     when: { away: ['node-1'] },
   },
   {
-    complaint: 'piraeus-operator#953: a machine rebooted that had the only good copy of a volume',
+    complaint: 'piraeus-operator#953: a machine with the only UpToDate replica of a volume was rebooted',
     gates: ['drbd'],
     when: { drbd: ['drbd1000'] },
   },
   {
-    complaint: 'k0sctl#381: two people worked on one cluster at the same time',
+    complaint: 'k0sctl#381: two operators changed one cluster at the same time',
     gates: ['cluster-claim'],
     when: { holder: 'anna@laptop' },
   },
@@ -94,7 +98,7 @@ const complaints: readonly {
 const { signal } = new AbortController();
 const [entry] = spec.machines;
 
-/** Of the step that takes cp-1 down; nothing else of the plan is asked. */
+/** The gates of the step that takes cp-1 down. The rest of the plan is not evaluated. */
 const gatesOf = ({
   kube,
   clock,
@@ -107,18 +111,25 @@ const gatesOf = ({
   talos?: unknown;
 }) => {
   const deps = {
-    ...{ spec, clock, askEtcd, cluster: { kube, talos }, claim: clusterClaim({ kube, clock, own: 'us' }) },
-    ...{ target: { version: 'v1.13.9', image: '' }, backup: { newest: undefined } },
+    spec,
+    clock,
+    askEtcd,
+    cluster: { kube, talos },
+    claim: clusterClaim({ kube, clock, own: 'us' }),
+    target: { version: 'v1.13.9', image: '' },
+    backup: { newest: undefined },
   } as unknown as UpgradeDeps;
   return upgradePlan([[entry!]], deps, defaultPolicy()).find(({ id }) => id === `upgrade/${entry!.name}`)?.gates ?? [];
 };
 
-/** Ids of the gates that do not let the machine go. */
+/** Returns the ids of the gates that do not pass. */
 async function objections(when: Partial<World>): Promise<readonly string[]> {
   const { entries, away, etcd, drbd, holder, failure, apiProblem } = { ...healthy, ...when };
   const clock = new VirtualClock();
   const nodes = spec.machines.map(({ name }) => ({
-    ...{ apiVersion: 'v1', kind: 'Node', metadata: { name } },
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name },
     status: { conditions: [{ type: 'Ready', status: away.includes(name) ? 'Unknown' : 'True' }] },
   }));
   const client = {
@@ -145,22 +156,22 @@ async function objections(when: Partial<World>): Promise<readonly string[]> {
 }
 
 describe('the gates before a machine goes down', () => {
-  it('let it go from a healthy cluster', async () => {
+  it('pass in a healthy cluster', async () => {
     expect(await objections({})).toEqual([]);
   });
 
-  it.each(complaints)('answer $complaint', async ({ gates, when }) => {
+  it.each(complaints)('prevent $complaint', async ({ gates, when }) => {
     expect((await objections(when)).filter((id) => gates.includes(id))).not.toEqual([]);
   });
 
-  it('each say where to look while they wait', () => {
+  it('each give a hint while they wait', () => {
     const isNotAsked = () => Promise.reject(new Error('is not asked'));
     const gates = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked });
     const answers = gates.map((gate) => ({ gate, machine: 'cp-1', answer: wait('not yet') }));
     expect(gather(answers).filter(({ hint }) => hint === undefined)).toEqual([]);
   });
 
-  it('each answer a complaint: whoever adds one says which', () => {
+  it('each prevent at least one listed incident', () => {
     const isNotAsked = () => Promise.reject(new Error('is not asked'));
     const ids = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked }).map(({ id }) => id);
     expect(ids.length).toBeGreaterThan(3);

@@ -1,7 +1,8 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 
 /**
- * Who goes first: control planes, of them the leader of etcd last so that it is handed over once; then workers.
+ * Orders machines for an upgrade: control planes first, with the etcd leader last so that leadership moves only once,
+ * then workers.
  */
 export function upgradeOrder(
   machines: readonly MachineSpec[],

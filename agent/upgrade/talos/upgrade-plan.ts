@@ -12,8 +12,8 @@ import { fetchInstaller } from './steps/fetch-installer.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
 
 /**
- * Machines to the system of the rack file, one wave after another: all have the installer first, and etcd is backed up; then for each
- * machine, nobody is sent to it, its pods leave, its system is replaced and booted, it is healthy again, and pods may come back.
+ * Plans a Talos upgrade, one batch at a time. First the installer is pre-pulled on all machines and etcd is backed up.
+ * Then each machine is cordoned, drained, upgraded and rebooted, and uncordoned once it is healthy.
  */
 export function upgradePlan(
   waves: readonly (readonly MachineSpec[])[],
@@ -46,7 +46,7 @@ export function upgradePlan(
   return steps;
 }
 
-/** Every machine has the installer, and none is touched otherwise. */
+/** Pre-pulls the installer on every machine and changes nothing else. */
 export const stagePlan = (
   machines: readonly MachineSpec[],
   { find, cluster, target }: Pick<UpgradeDeps, 'find' | 'cluster' | 'target'>,
@@ -55,7 +55,7 @@ export const stagePlan = (
 
 const idsOf = (steps: readonly Step[]) => steps.map(({ id }) => id);
 
-/** No machine is begun outside of the operator's window, if there is one. */
+/** The step that waits for the maintenance window, if `--window` is given. */
 export const windowFor = (
   { name }: MachineSpec,
   { clock, isBegun }: Pick<UpgradeDeps, 'clock' | 'isBegun'>,
@@ -64,7 +64,7 @@ export const windowFor = (
 ): readonly Step[] =>
   window === undefined ? [] : [waitForWindow({ name, after, window, clock, isBegun: () => isBegun(name) })];
 
-/** A machine has to stay well for as long as the operator wants, if he does. */
+/** The step that requires a machine to stay healthy for the `--soak` time, if one is given. */
 export const soakFor = (
   entry: MachineSpec,
   deps: HealthDeps,

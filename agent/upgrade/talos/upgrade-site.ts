@@ -21,7 +21,7 @@ export interface UpgradeDeps extends HealthDeps {
   readonly keepEvidence: KeepEvidence;
   readonly keepConfig: KeepConfig;
   readonly tell: (remark: string) => void;
-  /** Whether a machine was told to take its new system, and was not given back to the cluster since. */
+  /** Whether a machine's upgrade was started and the node has not been returned to service since. */
   readonly isBegun: (name: string) => boolean;
   readonly hasGoneBack: ReplaceSystem['hasGoneBack'];
 }

@@ -12,7 +12,7 @@ import { releasesTo } from './release/upgrade-path.ts';
 import { upgradePlan } from './upgrade-plan.ts';
 import { upgradeDeps } from './upgrade-site.ts';
 
-/** Machines to the Talos that the rack file names, one after another. */
+/** Upgrades machines to the Talos version in the rack file. */
 export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
   async steps(rack) {
     const { spec } = options.rackFile;
@@ -30,9 +30,12 @@ export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
   },
 });
 
-/** All machines to one release after the other. A dry run shows the first: what the others take can be seen only then. */
+/**
+ * Upgrades all machines through each release in turn. A dry run shows only the first, because the later plans depend on
+ * its result.
+ */
 async function walk(rack: OpenRack, options: UpgradeOptions, releases: readonly string[]): Promise<RunOutcome> {
-  options.emit({ type: 'plan.doubted', reason: `All machines go to ${releases.join(', then to ')}.` });
+  options.emit({ type: 'plan.doubted', reason: `All machines will be upgraded to ${releases.join(', then to ')}.` });
   let outcome: RunOutcome = { kind: 'shown', steps: 0 };
   for (const release of releases) {
     const there = { ...rack, options: { ...rack.options, rackFile: withTalos(rack.options.rackFile, release) } };

@@ -11,8 +11,8 @@ const stopped = /^The machines are not ready .* n1 uses DRBD/;
 
 it.each([
   ['DRBD in its image', built, 'drbd', stopped],
-  ['an image that tells nothing, and a volume of DRBD', used, 'drbd', stopped],
-  ['the transport in the config that it runs', built, 'drbd_transport_tcp', /^ready$/],
+  ['an unknown image and a DRBD volume', used, 'drbd', stopped],
+  ['the DRBD transport module in its running config', built, 'drbd_transport_tcp', /^ready$/],
 ])('an upgrade to v1.14.4 of a machine with %s', async (_what, observation, module, end) => {
   const spec = { ...healthySpec, talos: { ...healthySpec.talos, installer: 'registry.lab/installer' } };
   const config = `version: v1alpha1\nmachine: { kernel: { modules: [{ name: ${module} }] } }\n`;

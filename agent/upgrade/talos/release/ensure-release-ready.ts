@@ -6,8 +6,8 @@ import type { SeenMachine } from '../look-at-systems.ts';
 import { newsOf, type ReleaseFacts, releaseNeeds, releaseNotReady } from './release-needs.ts';
 
 /**
- * Each machine has what the release needs that it gets. Asked before anybody is: to find out behind a drain would be late. Fault
- * `agent/release-not-ready`.
+ * Checks that each machine meets the requirements of the target Talos version. It runs before the confirmation prompt,
+ * because finding out after a drain would be too late. Fault `agent/release-not-ready`.
  */
 export async function ensureReleaseReady(rack: OpenRack, machines: readonly SeenMachine[], to: string): Promise<void> {
   const { emit, stop: signal } = rack.options;
@@ -17,7 +17,9 @@ export async function ensureReleaseReady(rack: OpenRack, machines: readonly Seen
   for (const { entry, observation } of machines) {
     const { version: from, image } = observation;
     const facts: ReleaseFacts = {
-      ...{ from, to, usesIpvs },
+      from,
+      to,
+      usesIpvs,
       kubernetes: nodes.get(entry.name) ?? rack.options.rackFile.spec.kubernetes.version,
       extensions: image?.extensions ?? [],
       nextExtensions: installerExtensions(rack.options.rackFile.spec),
@@ -27,7 +29,7 @@ export async function ensureReleaseReady(rack: OpenRack, machines: readonly Seen
       ],
       modules: [],
     };
-    // Most releases need no module, and then no config has to be read.
+    // Most versions need no kernel module, so the config is read only if something is missing.
     if (missingOf(facts).length > 0) {
       const config = await rack.cluster.talos(entry, (client) => readConfig(client, { signal }));
       const modules = config === undefined ? [] : kernelModulesIn(config);
@@ -45,7 +47,7 @@ interface NodeStatus {
   readonly nodeInfo?: { readonly kubeletVersion?: string };
 }
 
-/** The kubelet of each node, and how kube-proxy balances. */
+/** Reads each node's kubelet version, and whether kube-proxy uses IPVS. */
 const readKubernetes = ({ cluster, options: { stop } }: Pick<OpenRack, 'cluster' | 'options'>) =>
   cluster.kube(async (client) => {
     const nodes = await client.list('v1', 'Node', undefined, stop);

@@ -6,34 +6,37 @@ import {
 } from '../../../../core/rack-spec/supported-versions.ts';
 import { minorNumber } from './talos-age.ts';
 
-/** What is looked at on a machine before it gets another release. */
+/** The facts about a machine that are checked before a Talos upgrade. */
 export interface ReleaseFacts {
-  /** The Talos that it runs, and the one that it gets. */
+  /** The current and the target Talos version. */
   readonly from: string;
   readonly to: string;
-  /** Of its kubelet. */
+  /** The kubelet version. */
   readonly kubernetes: string;
   readonly extensions: readonly string[];
-  /** Those that it gets; absent where its installer does not tell. */
+  /** The extensions of the target image. Absent if they cannot be derived from the installer. */
   readonly nextExtensions?: readonly string[] | undefined;
-  /** The extensions without which it could not read what is on its disks. */
+  /** The extensions that it needs to read the data on its disks. */
   readonly inUse?: readonly string[];
-  /** The kernel modules that the config that it uses has Talos load. */
+  /** The kernel modules that its running config loads. */
   readonly modules: readonly string[];
-  /** kube-proxy balances by IPVS. */
+  /** kube-proxy runs in IPVS mode. */
   readonly usesIpvs: boolean;
 }
 
 interface ReleaseNeed {
   readonly id: string;
-  /** What is missing and what brings it, in words; `undefined` when nothing is. */
+  /** Describes what is missing and how to fix it, or returns `undefined` if the requirement is met. */
   readonly missing: (facts: ReleaseFacts) => string | undefined;
 }
 
-/** What has to be so before the first machine boots a release: it would come up broken, and look upgraded. */
+/**
+ * Requirements that must be met before the first machine boots a new version. Otherwise it would look upgraded but be
+ * broken.
+ */
 export const releaseNeeds: readonly ReleaseNeed[] = [
   {
-    // A Talos refuses the whole config when it names a Kubernetes that it does not run.
+    // Talos rejects the whole config if it names an unsupported Kubernetes version.
     id: 'kubernetes-version',
     missing({ to, kubernetes }) {
       const minor = supportedTalosMinors.find((one) => one === minorOf(to));
@@ -41,45 +44,44 @@ export const releaseNeeds: readonly ReleaseNeed[] = [
       const [oldest, newest] = supportedKubernetesMinors[minor];
       const runs = minorNumber(kubernetes);
       if (runs >= oldest && runs <= newest) return undefined;
-      return `runs Kubernetes ${kubernetes}, and Talos ${to} takes v1.${oldest} to v1.${newest}: change that first`;
+      return `runs Kubernetes ${kubernetes}, but Talos ${to} supports v1.${oldest} to v1.${newest}: change the Kubernetes version first`;
     },
   },
   {
-    // They follow from the pools and the platform, and go when those leave the rack file.
+    // These extensions are derived from the pools and the platform, and disappear when those are removed from the rack
+    // file.
     id: 'storage-extensions',
     missing({ extensions, nextExtensions = extensions, inUse = [] }) {
       const lost = inUse.find((one) => extensions.includes(one) && !nextExtensions.includes(one));
-      return (
-        lost && `keeps data by ${lost}, which its next Talos would lack: name siderolabs/${lost} in talos.schematic`
-      );
+      return lost && `stores data with ${lost}, which the new image lacks: add siderolabs/${lost} to talos.schematic`;
     },
   },
   {
-    // Up to v1.14.4 nothing is loaded on demand (release notes of v1.14.5).
+    // Up to v1.14.4, modules are not loaded on demand (Talos v1.14.5 release notes).
     id: 'drbd-transport',
     missing: ({ to, extensions, inUse = [], modules }) =>
       /^v1\.14\.[0-4]($|-)/.test(to) &&
       [...extensions, ...inUse].includes('drbd') &&
       !modules.includes('drbd_transport_tcp')
-        ? `uses DRBD, which would reach no other machine: take Talos v1.14.5 or later, or bring a patch first that names drbd_transport_tcp`
+        ? 'uses DRBD, which could not connect to its peers: use Talos v1.14.5 or later, or first apply a patch that loads drbd_transport_tcp'
         : undefined,
   },
   {
-    // No longer built into the kernel (release notes of v1.15).
+    // IPVS is no longer built into the kernel (Talos v1.15 release notes).
     id: 'ipvs',
     missing: ({ to, usesIpvs, modules }) =>
       minorNumber(to) >= 15 && usesIpvs && !modules.includes('ip_vs')
-        ? 'has a kube-proxy that needs IPVS, of which Talos v1.15 loads nothing by itself: bring a patch first that names ip_vs and its schedulers'
+        ? 'runs kube-proxy in IPVS mode, and Talos v1.15 does not load IPVS automatically: first apply a patch that loads ip_vs and its schedulers'
         : undefined,
   },
 ];
 
-/** What people outside of the rack have to do for a release, by its minor. */
+/** Changes that need action outside the cluster, by Talos minor version. */
 const releaseNews: Readonly<Record<number, string>> = {
-  14: 'From Talos v1.14 on, etcd answers /health and /metrics on port 2383 and no longer on 2379: whoever scrapes it has to follow, and a firewall to let him.',
+  14: 'From Talos v1.14, etcd serves /health and /metrics on port 2383 instead of 2379: update scrape configs and firewall rules.',
 };
 
-/** The news of a release that a machine has not run yet. */
+/** Returns the notice for the target version if the machine is moving to a new minor. */
 export const newsOf = ({ from, to }: Pick<ReleaseFacts, 'from' | 'to'>): string | undefined =>
   minorNumber(to) > minorNumber(from) ? releaseNews[minorNumber(to)] : undefined;
 
@@ -87,7 +89,7 @@ export const releaseNotReady = defineFault<{ missing: readonly string[]; to: str
   kind: 'operator',
   exitCode: 3,
   title: ({ missing, to }) => `The machines are not ready for Talos ${to}: ${missing.join('; ')}`,
-  state: () => 'Nothing was changed on any machine.',
+  state: () => 'No machine was changed.',
   remedy: () =>
-    'Put talos.version back, bring what is named (rackwright upgrade), then change talos.version and run the same command again.',
+    'Revert talos.version and apply the changes above (rackwright upgrade). Then set talos.version again and run the same command.',
 });

@@ -7,12 +7,12 @@ describe('ensureOneStep', () => {
     ['v1.13.8', 'v1.13.9'],
     ['v1.13.9', 'v1.13.8'],
     ['v1.12.7', 'v1.13.9'],
-  ])('lets %s go to %s', (from, to) => {
+  ])('allows %s to %s', (from, to) => {
     expect(() => ensureOneStep('cp-1', from, to)).not.toThrow();
   });
 
   it.each([
-    ['v1.11.6', 'v1.13.9', /the newest v1\.12\.x first/],
+    ['v1.11.6', 'v1.13.9', /the latest v1\.12\.x first/],
     ['v1.14.8', 'v1.13.9', /a v1\.14\.x release first/],
   ])('refuses %s to %s, and names the next step', (from, to, next) => {
     expect(() => ensureOneStep('cp-1', from, to)).toThrow(
@@ -25,13 +25,13 @@ describe('releasesTo', () => {
   const seen = (...versions: readonly string[]) =>
     versions.map((version) => ({ observation: { version } as TalosObservation }));
 
-  it('leads from the oldest machine over each minor that was left out, by the releases that are named', () => {
+  it('goes from the oldest machine through each skipped minor, using the given releases', () => {
     expect(releasesTo('v1.14.8', seen('v1.13.9', 'v1.11.6'), ['v1.13.4'])).toEqual(['v1.12.7', 'v1.13.4', 'v1.14.8']);
     expect(releasesTo('v1.14.8', seen('v1.13.9'), [])).toEqual(['v1.14.8']);
     expect(releasesTo('v1.14.8', seen('v1.11.6'), undefined)).toEqual(['v1.14.8']);
   });
 
-  it('asks for a release of a minor that is not known here', () => {
-    expect(() => releasesTo('v1.99.0', seen('v1.14.8'), [])).toThrow(/over Talos v1\.15/);
+  it('requires a release for an unknown minor', () => {
+    expect(() => releasesTo('v1.99.0', seen('v1.14.8'), [])).toThrow(/through Talos v1\.15/);
   });
 });

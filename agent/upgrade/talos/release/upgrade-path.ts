@@ -8,14 +8,14 @@ const pathRefused = defineFault<{ name: string; from: string; to: string; next: 
   {
     kind: 'operator',
     exitCode: 3,
-    title: ({ name, from, to }) => `${name} runs Talos ${from}, and ${to} is not one step from there`,
-    state: () => 'Nothing was changed on any machine.',
+    title: ({ name, from, to }) => `${name} runs Talos ${from} and cannot be upgraded directly to ${to}`,
+    state: () => 'No machine was changed.',
     remedy: ({ next, isAhead }) =>
-      `Talos is upgraded one minor release after the other: set talos.version in the rack file to ${next} first${isAhead ? ', or give --through, which walks the whole way' : ''}.`,
+      `Talos is upgraded one minor version at a time: set talos.version in the rack file to ${next} first${isAhead ? ', or use --through to upgrade through every intermediate version' : ''}.`,
   },
 );
 
-/** Faults `agent/upgrade-path`: a minor release was left out, or the way leads back over one. */
+/** Throws `agent/upgrade-path` if a minor version is skipped or downgraded. */
 export function ensureOneStep(name: string, from: string, to: string): void {
   const [was, wanted] = [minorNumber(from), minorNumber(to)];
   if (wanted - was === 0 || wanted - was === 1) return;
@@ -25,21 +25,21 @@ export function ensureOneStep(name: string, from: string, to: string): void {
     from,
     to,
     isAhead,
-    next: isAhead ? `the newest v1.${was + 1}.x` : `a v1.${was}.x release`,
+    next: isAhead ? `the latest v1.${was + 1}.x` : `a v1.${was}.x release`,
   });
 }
 
 const noRelease = defineFault<{ minor: string }>('agent/release-unknown', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ minor }) => `The way leads over Talos ${minor}, and no release of it is known here`,
-  state: () => 'Nothing was changed on any machine.',
-  remedy: ({ minor }) => `Name one: --through ${minor}.3, for example.`,
+  title: ({ minor }) => `The upgrade path goes through Talos ${minor}, and Rackwright knows no release of it`,
+  state: () => 'No machine was changed.',
+  remedy: ({ minor }) => `Name a release, for example --through ${minor}.3.`,
 });
 
 /**
- * The releases that lead to one of them, itself the last: of each minor that was left out the one that is given, else the newest that
- * is known here. Only itself when nobody wants to walk (`given` is absent). Fault `agent/release-unknown`.
+ * Returns the upgrade path that ends at `to`. For each skipped minor it uses the release in `given`, or else the latest
+ * known one. Without `--through` (`given` is absent) the path is only `to`. Fault `agent/release-unknown`.
  */
 export function releasesTo(
   to: string,
@@ -58,7 +58,10 @@ export function releasesTo(
   return [...ways, to];
 }
 
-/** Whether a machine has an older release than this one, or the same with other extensions. */
+/**
+ * Whether a machine needs an upgrade to reach the target: it has an older minor, or the same minor with another patch
+ * release or schematic.
+ */
 export function isBehind(
   { version, image }: Pick<SeenMachine['observation'], 'version' | 'image'>,
   target: { readonly version: string; readonly schematic?: string },

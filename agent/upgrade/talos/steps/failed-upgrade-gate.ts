@@ -10,26 +10,29 @@ import type { UpgradePolicy } from '../../upgrade-policy.ts';
 const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrade-failed-elsewhere', {
   kind: 'operator',
   exitCode: 7,
-  title: ({ name, why }) => `Another computer could not upgrade ${name}: ${why}`,
-  state: () => 'It is not upgraded again, and machines that come after it were not touched.',
+  title: ({ name, why }) => `An upgrade of ${name} from another computer failed: ${why}`,
+  state: () => 'The upgrade was not retried, and the remaining machines were not changed.',
   remedy: ({ name }) =>
-    `Mend the reason, then go on at that computer with --retry ${upgradeStepId(name)}. If it is gone: kubectl annotate node ${name} ${failureMark}- ${begunMark}- and run the same command again.`,
+    `Fix the cause, then resume on that computer with --retry ${upgradeStepId(name)}. If that computer is unavailable, run kubectl annotate node ${name} ${failureMark}- ${begunMark}- and then the same command again.`,
 });
 
-/** A machine whose new system did not come up stays as it is, whoever asks. `isRetried`: the operator has allowed it where that is known. */
+/**
+ * Stops the upgrade of a machine whose previous upgrade failed, on any computer. `--retry` allows it on the computer
+ * whose journal has the failure.
+ */
 export const failedUpgradeGate = (
   name: string,
   kube: UseKube,
   { retry }: Pick<UpgradePolicy, 'retry'>,
 ): Gate<{ readonly observation: TalosObservation }> => ({
   id: 'failed-upgrade',
-  title: 'The last upgrade of a machine has not failed',
-  hint: 'Its node in Kubernetes is asked: rackwright status tells whether that answers.',
+  title: "The machine's previous upgrade did not fail",
+  hint: 'This gate reads the Node object. Run rackwright status to see whether the Kubernetes API is reachable.',
   isFinal: true,
   check: ({ observation }, signal) =>
     kube(async (client) => {
       const node = await client.get('v1', 'Node', name, undefined, signal);
-      const unseen = `${name} was told to take a new system, has booted, and runs the old one again`;
+      const unseen = `${name} rebooted for an upgrade and fell back to the previous version`;
       const why = failureOf(node) ?? (hasFallenBack(node, observation) ? unseen : undefined);
       return why === undefined || retry.includes(upgradeStepId(name)) ? pass : stop(failedElsewhere({ name, why }));
     }),

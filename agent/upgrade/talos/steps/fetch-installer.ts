@@ -7,8 +7,8 @@ import { runsTarget, type UpgradeTarget } from '../../../../rack/machines/upgrad
 import { hasLifecycle } from '../release/talos-age.ts';
 
 /**
- * The installer image is on the machine. For all machines before the first is drained: a registry that fails in the middle would
- * leave a cluster of two systems.
+ * Pre-pulls the installer image on a machine. This runs on all machines before the first drain, because a registry
+ * failure during the upgrade would leave the cluster on two versions.
  */
 export function fetchInstaller(
   entry: MachineSpec,
@@ -20,9 +20,9 @@ export function fetchInstaller(
   }: { find: FindMachine; talos: ClusterAccess['talos']; target: UpgradeTarget; after: readonly string[] },
 ): Step {
   const { name } = entry;
-  return defineStep<{ readonly isOld: boolean }>({
+  return defineStep<{ readonly usesLegacyImageApi: boolean }>({
     id: `fetch/${name}`,
-    title: `${name} has the installer of Talos ${target.version}`,
+    title: `Pre-pull the Talos ${target.version} installer on ${name}`,
     machine: name,
     after,
     isHarmless: true,
@@ -30,21 +30,21 @@ export function fetchInstaller(
     turn: { of: 'fetch', limit: 10 },
     async check(_past, signal) {
       const observation = await find(entry, signal);
-      if (observation.mode === 'maintenance') return blocked('is in maintenance mode, and no machine of the cluster');
+      if (observation.mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       if (runsTarget(observation, target)) return done;
-      const isOld = !hasLifecycle(observation.version);
+      const usesLegacyImageApi = !hasLifecycle(observation.version);
       const images = await talos(entry, (client) =>
-        isOld ? client.legacyImages('system', { signal }) : client.images('system', { signal }),
+        usesLegacyImageApi ? client.legacyImages('system', { signal }) : client.images('system', { signal }),
       );
       if (images.some((image) => image.name === target.image)) return done;
-      return todo(`does not have ${target.image} yet`, { found: { isOld } });
+      return todo(`not pulled yet: ${target.image}`, { found: { usesLegacyImageApi } });
     },
-    apply: ({ isOld }, signal) =>
+    apply: ({ usesLegacyImageApi }, signal) =>
       talos(entry, async (client) => {
         const wanted = { image: target.image, into: 'system' } as const;
-        // An old Talos fetches it once more when it is upgraded. That its registry has it is known from now on.
-        if (isOld) await client.legacyPullImage(wanted, { signal });
-        // The deadline is for silence: a slow registry is none that has stopped.
+        // Talos before 1.13 pulls the image again during the upgrade, but this proves that the registry has it.
+        if (usesLegacyImageApi) await client.legacyPullImage(wanted, { signal });
+        // The deadline is an idle timeout, so a slow registry does not trigger it.
         else await client.pullImage(wanted, { signal, deadline: minutes(2) });
       }),
   });

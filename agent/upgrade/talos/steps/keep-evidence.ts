@@ -6,12 +6,12 @@ import { readBootEntries } from '../../../../talos/index.ts';
 import { cordonFailed } from '../../../disruption/cordon.ts';
 
 /**
- * Resolves to the path of a file with what a machine says of itself, for whoever finds out why its new system did not come up. Its node says
- * so, too, for those who work at other computers.
+ * Saves the boot entries and kernel log of a machine whose upgrade failed, and resolves to the file's path. It also
+ * cordons and annotates the node, so that operators on other computers see the failure.
  */
 export type KeepEvidence = (entry: MachineSpec, why: string) => Promise<string | undefined>;
 
-/** A kernel says less before it is up; what goes on for ever is cut here. */
+/** Limit for the saved kernel log. A normal boot logs less. */
 const mostBytes = 4_000_000;
 
 export const evidenceKeeper =
@@ -19,7 +19,7 @@ export const evidenceKeeper =
   async (entry, why) => {
     if (options.readOnly) return undefined;
     const { stop: signal, stateDirectory, emit } = options;
-    // Where Kubernetes does not answer, this journal still knows.
+    // If Kubernetes is unreachable, the local journal still records the failure.
     await cluster.kube((client) => cordonFailed(client, entry.name, why, signal)).catch(() => undefined);
     const said = await cluster
       .talos(entry, async (client) => {
@@ -33,7 +33,7 @@ export const evidenceKeeper =
         }
         return `${JSON.stringify(entries)}\n\n${Buffer.concat(pieces).toString()}`;
       })
-      .catch((thrown: unknown) => `It does not say more: ${faultFrom(thrown).message}\n`);
+      .catch((thrown: unknown) => `Could not read the kernel log: ${faultFrom(thrown).message}\n`);
     const folder = join(stateDirectory, 'failed-upgrades');
     const at = ports.clock
       .now()
@@ -42,6 +42,6 @@ export const evidenceKeeper =
     const path = join(folder, `${entry.name}-${at}.log`);
     await ports.files.makeDirectory(folder, 0o700);
     await ports.files.writeAtomically(path, `${why}\n\n${said}`, 0o600);
-    emit({ type: 'file.written', path, what: `is what ${entry.name} said after its upgrade failed` });
+    emit({ type: 'file.written', path, what: `log of the failed upgrade of ${entry.name}` });
     return path;
   };

@@ -3,21 +3,24 @@ import type { MachineSpec, RackSpec } from '../../../../core/rack-spec/rack-spec
 import { unmetOf } from '../../../../installer/steps/judge-vitals.ts';
 import type { FindMachine } from '../../../../rack/machines/choosing/find-machine.ts';
 
-/** Talos calls the machine ready before its upgrade: one that is not, for its clock or a service, would not be afterwards, and stay without pods. */
+/**
+ * Requires Talos to report the machine as ready before its upgrade. A machine with a clock or service problem would
+ * still have it afterwards, and would stay cordoned.
+ */
 export const machineWellGate = (
   entry: MachineSpec,
   { spec, find }: { readonly spec: RackSpec; readonly find: FindMachine },
 ): Gate => ({
   id: 'machine-well',
-  title: 'A machine is well before it is emptied',
-  hint: 'rackwright describe machine says what it waits for, and rackwright logs shows why.',
+  title: 'The machine is healthy before it is drained',
+  hint: 'Run rackwright describe machine to see what it is waiting for, and rackwright logs to see why.',
   async check(_found, signal) {
     const observation = await find(entry, signal);
-    // Without a gateway it may be the upgrade that brings the probe by which Talos calls its network ready.
+    // Without a gateway, the upgrade itself may add the probe that lets Talos report the network as ready.
     const unmet = unmetOf(observation, spec).filter(
       (condition) => spec.network.gateway !== undefined || !condition.startsWith('network:'),
     );
-    if (unmet.length > 0) return wait(`${entry.name} waits for ${unmet.join(', ')}`);
+    if (unmet.length > 0) return wait(`${entry.name} is waiting for ${unmet.join(', ')}`);
     return observation.stage === 'running' ? pass : wait(`${entry.name} is ${observation.stage}`);
   },
 });

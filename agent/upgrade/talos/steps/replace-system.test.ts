@@ -9,7 +9,7 @@ import { replaceSystem } from './replace-system.ts';
 const entry = { name: 'w-1', role: 'worker', address: '10.0.0.21', disk: {} } as MachineSpec;
 const told = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
 
-/** The step for a machine that is seen like this, with what was kept of it. */
+/** The step for a machine in this observed state, and the failures that it recorded. */
 function stepFor(see: () => Partial<TalosObservation>) {
   const kept: string[] = [];
   const clock = new VirtualClock();
@@ -34,8 +34,8 @@ function stepFor(see: () => Partial<TalosObservation>) {
   return { clock, kept, check: () => step.check(told, new AbortController().signal) };
 }
 
-describe('replaceSystem, once a machine was told to go', () => {
-  it('never tells it again when it comes back with the old system, and keeps what it says', async () => {
+describe('replaceSystem, after the upgrade has started', () => {
+  it("does not retry after a fallback, and saves the machine's log", async () => {
     const { check, kept } = stepFor(() => ({ version: 'v1.13.8', bootMark: 'after' }));
     await expect(check()).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
     expect(kept).toHaveLength(1);
@@ -43,14 +43,14 @@ describe('replaceSystem, once a machine was told to go', () => {
 
   it.each([
     [
-      'is silent',
+      'is unreachable',
       () => {
         throw noAnswer({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
       },
       /does not answer/,
     ],
-    ['hangs in its shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
-  ])('gives up on one that %s for longer than any firmware takes', async (_what, see, last) => {
+    ['hangs during shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
+  ])('fails for a machine that %s for longer than any firmware needs', async (_what, see, last) => {
     const { check, clock, kept } = stepFor(see);
     await check().catch(() => undefined);
     await clock.sleep(minutes(24));

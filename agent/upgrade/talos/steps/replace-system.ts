@@ -13,35 +13,36 @@ import { findReturning, isLeaving, noteFallback, type WatchReturn } from './watc
 
 const bootHeld = defineFault<{ name: string; reason: string }>('agent/boot-held', {
   kind: 'environment',
-  title: ({ name, reason }) => `${name} has its new system, and may not boot it now: ${reason}`,
-  state: ({ name }) => `${name} runs as before. Its next boot takes the new system.`,
-  remedy: () => 'Mend what is named, and run the same command again.',
+  title: ({ name, reason }) => `The new Talos image is written on ${name}, but it cannot reboot now: ${reason}`,
+  state: ({ name }) => `${name} still runs the previous version. Its next boot will use the new image.`,
+  remedy: () => 'Fix the problem above, then run the same command again.',
 });
 
-/** What the check found out for the effect. */
+/** What the step's check passes to its gates and to `apply`. */
 export interface SystemToReplace {
   readonly observation: TalosObservation;
   readonly entries: BootEntries;
-  /** An earlier start has written the new system already, and it waits for its boot. */
+  /** An earlier attempt wrote the new image, which has not been booted yet. */
   readonly isWritten: boolean;
 }
 
 export interface ReplaceSystem extends WatchReturn {
   readonly after: readonly string[];
   readonly talos: ClusterAccess['talos'];
-  /** Tells other computers what the machine is, before anything is written. */
+  /** Records the machine's current boot on its Node, for other computers, before anything is written. */
   readonly markBegun: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
   readonly gates: readonly Gate<SystemToReplace>[];
-  /** Asked once more between writing and booting: an installer takes its time. */
+  /** Evaluated again between writing the image and rebooting, because the installer takes a while. */
   readonly lastGates: readonly Gate<SystemToReplace>[];
-  /** Whether the new system of a machine has answered before, and this is the old one again. */
+  /** Whether the machine responded on the new version and now runs the previous one again. */
   readonly hasGoneBack: (name: string, observation: TalosObservation) => boolean;
 }
 
 /**
- * The new system is written beside the one that runs and booted at once: one that lies there written could be booted by any
- * power cut, and a second upgrade before that boot can delete the system that runs. Whether a start of it had an effect is
- * told by the boot entries. A machine that comes back with the old system stays as it is until somebody has looked.
+ * Writes the new Talos image next to the running one and reboots at once. An image that is left written could be booted
+ * by any power cut, and a second upgrade before that boot can delete the running image. The boot entries show whether
+ * an earlier attempt had an effect. A machine that falls back to the previous version is left alone until the operator
+ * has investigated.
  */
 export function replaceSystem(options: ReplaceSystem): Step {
   const { entry, target, after, find, talos, gates, lastGates, hasGoneBack, markBegun } = options;
@@ -49,7 +50,7 @@ export function replaceSystem(options: ReplaceSystem): Step {
   const findTold = findReturning(options);
   return defineStep<SystemToReplace>({
     id: upgradeStepId(name),
-    title: `${name} runs Talos ${systemName(target)}`,
+    title: `Upgrade ${name} to Talos ${systemName(target)}`,
     machine: name,
     after,
     timeout: minutes(45),
@@ -58,16 +59,16 @@ export function replaceSystem(options: ReplaceSystem): Step {
     async check(past, signal) {
       const observation = await (past.uncertain ? findTold : find)(entry, signal);
       const { mode, stage, bootMark } = observation;
-      if (mode === 'maintenance') return blocked('is in maintenance mode, and no machine of the cluster');
+      if (mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       if (runsTarget(observation, target)) return done;
       if (isLeaving(observation)) return blocked(stage);
       const hasBooted = past.uncertain && past.memory?.['bootMark'] !== bootMark;
       if (hasBooted || hasGoneBack(name, observation)) throw await noteFallback(options, observation);
       const runs = systemName(systemOf(observation));
       const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
-      // Without boot entries nobody can tell; the installer writes the same system once more then.
+      // Without boot entries this cannot be detected, and the installer writes the same image again.
       const isWritten = past.uncertain && isOtherNext(entries);
-      return todo(isWritten ? 'its new system waits to be booted' : `runs ${runs}`, {
+      return todo(isWritten ? 'new image written, reboot pending' : `runs ${runs}`, {
         found: { observation, entries, isWritten },
         memory: { bootMark, runs, version: observation.version, entry: entries.booted ?? '' },
         untouched: true,
@@ -77,16 +78,16 @@ export function replaceSystem(options: ReplaceSystem): Step {
       talos(entry, async (client) => {
         const { observation, isWritten } = found;
         await markBegun(observation, signal);
-        const isWhole = !hasLifecycle(observation.version);
-        if (!isWritten && !isWhole) {
+        const usesLegacyUpgradeApi = !hasLifecycle(observation.version);
+        if (!isWritten && !usesLegacyUpgradeApi) {
           await client.lifecycleUpgrade({ image: target.image, from: 'system' }, { signal });
           const answer = await askGates(lastGates, { ...found, isWritten: true }, signal);
           if (answer.kind !== 'pass')
             throw answer.kind === 'stop' ? answer.fault : bootHeld({ name, reason: answer.reason });
         }
         if (entry.role === 'controlplane') await handOver(client, signal);
-        // An old Talos writes and boots in one; what it has written already only has to be booted.
-        if (!isWritten && isWhole) await client.upgrade({ image: target.image }, { signal });
+        // Talos before 1.13 writes and reboots in one call. An image that is already written only needs a reboot.
+        if (!isWritten && usesLegacyUpgradeApi) await client.upgrade({ image: target.image }, { signal });
         else await client.reboot('DEFAULT', { signal });
       }),
   });

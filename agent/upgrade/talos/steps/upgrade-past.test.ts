@@ -8,7 +8,7 @@ import { hasGoneBack, systemBefore } from './upgrade-past.ts';
 
 const old = observationOf(1, { version: 'v1.13.8' });
 
-/** The new system of w-1 has answered; these steps were started since. */
+/** A journal in which w-1 responded on the new version and these steps were started afterwards. */
 async function journalWith(...since: readonly string[]) {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
   const memory = { runs: systemName(systemOf(old)), version: old.version, entry: 'Talos-v1.13.8.efi' };
@@ -18,18 +18,18 @@ async function journalWith(...since: readonly string[]) {
   return journal;
 }
 
-describe('a machine whose new system has answered', () => {
-  it('has gone back when it runs the old one before it was given pods again, and the boot menu is told which that is', async () => {
+describe('a machine that responded on the new version', () => {
+  it('has fallen back if it runs the previous version before the uncordon, and that version is known for the boot menu', async () => {
     const journal = await journalWith('cordon/w-1', 'uncordon/w-2');
     expect(hasGoneBack(journal, 'w-1', old)).toBe(true);
     expect(systemBefore(journal, 'w-1')).toEqual({ version: 'v1.13.8', entry: 'Talos-v1.13.8.efi' });
   });
 
-  it('has not while it runs the new one, so that a still newer one may heal it', async () => {
+  it('has not fallen back while it runs the new version, so a newer one can be installed', async () => {
     expect(hasGoneBack(await journalWith(), 'w-1', { ...old, version: 'v1.13.9' })).toBe(false);
   });
 
-  it.each(['uncordon', 'rollback', 'install'])('is past its trial behind %s', async (kind) => {
+  it.each(['uncordon', 'rollback', 'install'])('is no longer on trial after %s', async (kind) => {
     const journal = await journalWith(`${kind}/w-1`);
     expect([hasGoneBack(journal, 'w-1', old), systemBefore(journal, 'w-1')]).toEqual([false, undefined]);
   });

@@ -9,8 +9,8 @@ import { uncordonStepId } from '../../../disruption/cordon.ts';
 type Past = Pick<Journal, 'pastOf' | 'entries'>;
 
 /**
- * A machine was told to take a new system, and was not given back to the cluster since. That the new one has answered is not the end of it:
- * Talos may still go back until it has been ready.
+ * Whether a machine's upgrade was started and the node has not been returned to service since. A response from the new
+ * version is not enough: Talos can still fall back until it has been ready.
  */
 export function isOnTrial(journal: Past, name: string): boolean {
   const upgrade = upgradeStepId(name);
@@ -19,13 +19,16 @@ export function isOnTrial(journal: Past, name: string): boolean {
   return uncertain || (confirmed && lastStarted(journal, [upgrade, ...ends]) === upgrade);
 }
 
-/** Its new system has answered, and now it runs again what it ran before. */
+/** Whether the machine responded on the new version and now runs the previous one again. */
 export function hasGoneBack(journal: Past, name: string, observation: TalosObservation): boolean {
   const { confirmed, memory } = journal.pastOf(upgradeStepId(name));
   return confirmed && memory?.['runs'] === systemName(systemOf(observation)) && isOnTrial(journal, name);
 }
 
-/** What a machine ran when it was told to take a new system; `undefined` unless the end of that is still open. */
+/**
+ * Returns the version and boot entry that a machine had when its upgrade started, or `undefined` if no upgrade is
+ * unfinished.
+ */
 export function systemBefore(journal: Past, name: string): WantedSystem | undefined {
   const { version, entry } = journal.pastOf(upgradeStepId(name)).memory ?? {};
   return version !== undefined && isOnTrial(journal, name) ? { version, entry } : undefined;

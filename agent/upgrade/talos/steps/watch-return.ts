@@ -11,33 +11,33 @@ import type { KeepEvidence } from './keep-evidence.ts';
 const fellBack = defineFault<{ name: string; runs: string; wanted: string }>('agent/fell-back', {
   kind: 'operator',
   exitCode: 7,
-  title: ({ name, runs, wanted }) => `${name} was upgraded to ${wanted}, rebooted, and runs ${runs} again`,
+  title: ({ name, runs, wanted }) => `${name} rebooted for its upgrade to ${wanted} and fell back to ${runs}`,
   state: () =>
-    'Its new system did not come up. It is not upgraded again by itself, since that could delete the system that runs; machines that come after it were not touched.',
+    'The new version did not come up. The upgrade is not retried automatically, because that could delete the running image. The remaining machines were not changed.',
   remedy: ({ name }) =>
-    `Read why (the file that was written, and the console), mend it, then run the same command with --retry ${upgradeStepId(name)}`,
+    `Find the cause in the saved log and on the console, fix it, then run the same command with --retry ${upgradeStepId(name)}`,
 });
 
 const notBack = defineFault<{ name: string; wanted: string; last: string }>('agent/not-back', {
   kind: 'operator',
   exitCode: 7,
-  title: ({ name, wanted, last }) => `${name} was told to boot ${wanted}, and has not come back: ${last}`,
+  title: ({ name, wanted, last }) => `${name} has not come back from its reboot into ${wanted}: ${last}`,
   state: () =>
-    'A kernel that panics does not fall back by itself. It is not upgraded again, and machines that come after it were not touched.',
+    'Talos does not fall back after a kernel panic. The upgrade was not retried, and the remaining machines were not changed.',
   remedy: ({ name }) =>
-    `Look at its console. rackwright rollback ${name} --boot-menu brings its old system back through its management controller. Without one: power it off and on, pick the other entry in the boot menu, then rackwright rollback ${name}`,
+    `Check its console. rackwright rollback ${name} --boot-menu boots the previous version through the BMC. Without a BMC, power-cycle the machine, select the other entry in the boot menu, then run rackwright rollback ${name}`,
 });
 
 const inMaintenance = defineFault<{ name: string }>('agent/came-back-empty', {
   kind: 'operator',
   exitCode: 7,
-  title: ({ name }) => `${name} rebooted for its upgrade, and is in maintenance mode without its config`,
-  state: () => 'It is no member of the cluster as it stands. Machines that come after it were not touched.',
+  title: ({ name }) => `${name} rebooted for its upgrade and came back in maintenance mode, without a machine config`,
+  state: () => 'It is currently not part of the cluster. The remaining machines were not changed.',
   remedy: ({ name }) =>
-    `See whether it booted from its own disk (rackwright describe machine ${name}); power it on again, then run the same command.`,
+    `Check whether it booted from its own disk (rackwright describe machine ${name}). Boot it again, then run the same command.`,
 });
 
-/** Firmware of a large server needs up to ten minutes to start again. */
+/** How long a machine may take to return. The firmware of a large server alone needs up to ten minutes. */
 const comesBackWithin: Millis = minutes(25);
 
 export interface WatchReturn {
@@ -48,10 +48,13 @@ export interface WatchReturn {
   readonly keepEvidence: KeepEvidence;
 }
 
-/** It answers, and is on its way down. */
+/** Whether the machine still responds but is shutting down. */
 export const isLeaving = ({ stage }: TalosObservation): boolean => stage === 'rebooting' || stage === 'upgrading';
 
-/** Finds a machine that was told to boot its new system. Faults `agent/not-back` when that takes too long, and `agent/came-back-empty`. */
+/**
+ * Returns a finder for a machine that is rebooting into its new version. Faults: `agent/not-back` if it takes too long,
+ * `agent/came-back-empty` if it returns in maintenance mode.
+ */
 export function findReturning({ target, find, clock, keepEvidence }: WatchReturn): FindMachine {
   let awaySince: Millis | undefined;
   return async (entry, signal) => {
@@ -74,7 +77,7 @@ export function findReturning({ target, find, clock, keepEvidence }: WatchReturn
   };
 }
 
-/** Keeps what a machine says that has its old system again, and freezes it; gives the fault `agent/fell-back`. */
+/** Saves the log of a machine that fell back, marks its node as failed, and returns the fault `agent/fell-back`. */
 export async function noteFallback(
   { entry, target, keepEvidence }: WatchReturn,
   observation: TalosObservation,
@@ -85,8 +88,9 @@ export async function noteFallback(
 }
 
 /**
- * As `findReturning`, for the steps behind the boot: the new system may still fail before it is ready, and the old one would look healthy. A dry
- * run also asks them of a machine that nobody has begun.
+ * Like `findReturning`, for the steps after the reboot. It also detects a fallback: the new version can still fail
+ * before it is ready, and the previous one would look healthy. A dry run also calls it for machines whose upgrade has
+ * not started.
  */
 export function findOnNewSystem(watch: WatchReturn, isBegun: (name: string) => boolean): FindMachine {
   const findTold = findReturning(watch);
