@@ -1,4 +1,4 @@
-/** The installer room: from a rack file and the machines that come up to a running cluster. */
+/** The installer package: from a rack file and booting machines to a running cluster. */
 
 export { pinArtifacts } from './artifact/pin-artifacts.ts';
 export { platformArtifact } from './artifact/platform-artifact.ts';

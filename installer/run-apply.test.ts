@@ -13,8 +13,8 @@ describe('apply', () => {
   it.each([
     ['of a check that protects data', { check: 'old-install', reason: 'lab' }],
     ['without a reason', { check: 'cpu', reason: ' ' }],
-    ['of a machine that is not in the rack file', { check: 'cpu', machine: 'cp-9', reason: 'lab' }],
-  ])('refuses a plan file with an override %s, before it looks at a machine', async (_what, override) => {
+    ['for a machine that is not in the rack file', { check: 'cpu', machine: 'cp-9', reason: 'lab' }],
+  ])('refuses a plan file with an override %s before it contacts any machine', async (_what, override) => {
     const files = new MemoryFiles();
     const never = new AbortController().signal;
     const events: Event[] = [];

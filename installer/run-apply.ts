@@ -26,9 +26,9 @@ export interface ApplyOptions extends RackOptions {
 }
 
 /**
- * Runs a plan that was kept in a file, if everything that it rests on is as it was: the rack file with the files that it
- * names, of each machine its identity, its certificate, its disk and what is on it, which of them are written, and what the
- * plan comes to as a whole. Asks and goes on as `up` does. Never throws.
+ * Runs a saved install plan if nothing that it depends on has changed: the rack file and the files that it references;
+ * each machine's identity, certificate, disk and disk contents; which disks are written; and the plan digest. It
+ * prompts and resumes like `up`. Never throws.
  */
 export const runApply = (options: ApplyOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(
@@ -38,7 +38,7 @@ export const runApply = (options: ApplyOptions, ports: RackPorts): Promise<ExitC
     options.discoveryTimeout,
   );
 
-/** What was compared when the plan was made is compared. */
+/** The fingerprints that were verified at planning time, which stay verified. */
 const comparedIn = ({ machines }: PlanView): ReadonlyMap<string, string> =>
   new Map(
     machines.flatMap(({ name, fingerprint, known }) =>
@@ -49,7 +49,7 @@ const comparedIn = ({ machines }: PlanView): ReadonlyMap<string, string> =>
 function applyJob(options: ApplyOptions): RackJob {
   const { file, planFile: path, rackFile, emit } = options;
   const { spec } = rackFile;
-  // A plan file is a text like a command line: what may not be said there may not be said here.
+  // A plan file is user input, so its overrides are validated like those on the command line.
   const overridesOf = () => {
     const names = spec.machines.map(({ name }) => name);
     return file.overrides.map((override) => ensureOverride(override, names));
@@ -68,7 +68,7 @@ function applyJob(options: ApplyOptions): RackJob {
       if (age > planAge)
         emit({
           type: 'plan.doubted',
-          reason: `The plan is ${renderDuration(age)} old; look whether it is still what you want.`,
+          reason: `The plan is ${renderDuration(age)} old; check that it is still what you want.`,
         });
       ensureNoneJoins(open);
       const wish = {

@@ -15,15 +15,15 @@ describe('rackFileDigest', () => {
     return rackFileDigest(open, '/rack/rack.yaml');
   };
 
-  it('is the same for the same files', async () => {
+  it('is stable for the same files', async () => {
     expect(await digest()).toBe(await digest());
   });
 
-  it.each(Object.keys(texts))('is another one when %s has changed', async (path) => {
+  it.each(Object.keys(texts))('changes when %s changes', async (path) => {
     expect(await digest({ [path]: 'other' })).not.toBe(await digest());
   });
 
-  it('is another one when what the rack file comes to has changed', async () => {
+  it('changes when the parsed rack file changes', async () => {
     expect(await digest({}, { ...spec, name: 'other' })).not.toBe(await digest());
   });
 });

@@ -21,11 +21,14 @@ export interface PlanInstallOptions extends RackOptions {
   readonly overrides: readonly string[];
   /** Absolute path of the rack file. */
   readonly rackFilePath: string;
-  /** Where the plan file is written: YAML when its name ends so, else JSON. */
+  /** Where to write the plan file: as YAML for a .yaml or .yml name, otherwise as JSON. */
   readonly planFile: string;
 }
 
-/** Shows what an install would do and keeps it in a file; changes nothing else. Exit code 2 when there is something to do. */
+/**
+ * Shows what an install would do and saves the plan to a file, changing nothing else. Exits with code 2 if there is
+ * something to do.
+ */
 export const runPlanInstall = (options: PlanInstallOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack({ ...options, readOnly: true }, ports, planJob, options.discoveryTimeout);
 
@@ -66,14 +69,14 @@ const planJob = (options: PlanInstallOptions): RackJob => ({
       /\.ya?ml$/.test(planFile) ? 'yaml' : 'json',
     );
     await files.writeAtomically(planFile, text, 0o600);
-    emit({ type: 'file.written', path: planFile, what: 'the plan' });
+    emit({ type: 'file.written', path: planFile, what: 'plan file' });
     return { ...outcome, next: `rackwright apply ${planFile}` };
   },
 });
 
 /**
- * SHA-256 of the rack file's text, of what it comes to with its patches, of the Flux manifest and of the pins of what its
- * machines boot. Without the certificates that were compared: they are facts of the plan.
+ * SHA-256 of the rack file's text, its parsed form with patches, the Flux manifest and the boot asset pins.
+ * Fingerprints are excluded, because they are facts of the plan.
  */
 export async function rackFileDigest({ options, ports }: OpenRack, path: string): Promise<string> {
   const { directory, rackFile } = options;

@@ -19,8 +19,8 @@ export interface UpOptions extends RackOptions {
 }
 
 /**
- * The main job: from a rack file and machines that power on to a cluster with its platform. `poolsOf` makes the first pools for volumes,
- * which is no work of an installer. Never throws.
+ * Runs `up`: from a rack file and booting machines to a cluster with its platform. `poolsOf` creates the first storage
+ * pools, which is outside the installer. Never throws.
  */
 export const runUp = (
   given: UpOptions,

@@ -5,10 +5,10 @@ import { parseChallenge, parseToken } from './registry-challenge.ts';
 
 export const registryRefused = defineFault<{ url: string; why: string }>('installer/registry-refused', {
   kind: 'operator',
-  title: ({ url, why }) => `${url} does not do what it is asked: ${why}`,
-  state: () => 'The tag names a whole artifact or none; Flux sees no half of one.',
+  title: ({ url, why }) => `Request to the registry ${url} failed: ${why}`,
+  state: () => 'The tag points to a complete artifact or to none, so Flux never sees a partial one.',
   remedy: () =>
-    'See that RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD name somebody who may push there, and push again.',
+    'Check that RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD belong to an account with push access, then push again.',
 });
 
 export interface RegistryPlace {
@@ -18,13 +18,19 @@ export interface RegistryPlace {
   readonly login?: { readonly user: string; readonly password: string } | undefined;
 }
 
-/** `call.url` is relative to the repository. Fault `installer/registry-refused` for a status that is not `expected`. */
+/**
+ * Sends a request; `call.url` is relative to the repository. Fault `installer/registry-refused` for a status that is
+ * not in `expected`.
+ */
 export type AskRegistry = (
   call: HttpDownloadCall,
   expected: readonly number[],
 ) => Promise<{ readonly status: number; readonly location: string; readonly bytes: Buffer }>;
 
-/** One repository of a registry. The login goes to it and to the giver of tokens that it names, and to nobody else. */
+/**
+ * Connects to one repository of a registry. The credentials are sent only to the registry and to the token server that
+ * it names.
+ */
 export function connectRegistry(
   { url, insecure, login }: RegistryPlace,
   openHttp: OpenHttp,
@@ -38,7 +44,7 @@ export function connectRegistry(
 
   const send = async (call: HttpDownloadCall, to: URL, more: object) => {
     if (to.protocol !== 'https:' && !insecure)
-      throw registryRefused({ url, why: `it sends us to ${to.origin}, which has no TLS` });
+      throw registryRefused({ url, why: `it refers to ${to.origin}, which does not use TLS` });
     const { body, ...answer } = await openHttp(
       { ...call, url: to.href, headers: { ...call.headers, ...more } },
       signal,
@@ -50,7 +56,7 @@ export function connectRegistry(
     if (giver === undefined) return basic;
     const { status, bytes } = await send({ method: 'GET', url: giver.href }, giver, basic);
     const token = parseToken(bytes.toString());
-    if (token === undefined) throw registryRefused({ url, why: `${giver.host} gives no token (${status})` });
+    if (token === undefined) throw registryRefused({ url, why: `${giver.host} returned no token (status ${status})` });
     return { authorization: `Bearer ${token}` };
   };
 
@@ -65,11 +71,11 @@ export function connectRegistry(
     const { status, headers, bytes } = answer;
     if (expected.includes(status)) return { status, bytes, location: new URL(headers['location'] ?? '', to).href };
     const [, words = ''] = /"message": ?"([^"]{0,200})/.exec(bytes.toString()) ?? [];
-    throw registryRefused({ url, why: `${call.method} ${to.pathname} is answered with ${status} ${words}`.trim() });
+    throw registryRefused({ url, why: `${call.method} ${to.pathname} returned ${status} ${words}`.trim() });
   };
 }
 
-/** The header that carries a login. */
+/** The HTTP Basic authorization header for a login. */
 export const basicAccess = (login: RegistryPlace['login']): Record<string, string> =>
   login === undefined
     ? {}

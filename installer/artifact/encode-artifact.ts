@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { encodeTarHeader, tarBlockBytes, tarPadding } from '../../pxe/index.ts';
 
-/** Content by path. */
+/** File contents by path. */
 export type ArtifactFiles = ReadonlyMap<string, Uint8Array>;
 
 export interface ArtifactPart {
@@ -11,16 +11,16 @@ export interface ArtifactPart {
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
-/** Files in the form in which Flux takes them from a registry. */
+/** Files packaged as the OCI artifact that Flux pulls from a registry. */
 export interface OciArtifact {
   readonly paths: readonly string[];
   readonly manifest: ArtifactPart;
-  /** Lists the paths, so that the next push can tell what it would take away. */
+  /** Lists the paths, so that the next push can tell which files it would remove. */
   readonly config: ArtifactPart;
   readonly layer: ArtifactPart;
 }
 
-/** Equal files give an equal digest: nothing in it tells when or by whom it was made. */
+/** Builds a reproducible artifact: it contains no timestamp or author, so equal files give an equal digest. */
 export function encodeArtifact(files: ArtifactFiles): OciArtifact {
   const sorted = [...files].toSorted(([one], [other]) => (one < other ? -1 : 1));
   const paths = sorted.map(([path]) => path);

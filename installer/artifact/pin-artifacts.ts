@@ -5,32 +5,33 @@ import { type DigestDeps, resolveDigest } from './resolve-digest.ts';
 const digestChanged = defineFault<{ changed: readonly string[] }>('installer/digest-changed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ changed }) => `The same name stands for something else now:\n  ${changed.join('\n  ')}`,
+  title: ({ changed }) => `The digest of a pinned artifact has changed:\n  ${changed.join('\n  ')}`,
   state: () => 'No pin was written or changed.',
-  remedy: () => 'Find out who has changed it. To take the new one, delete its line among the pins.',
+  remedy: () => 'Find out why it changed. To accept the new digest, delete its line from the pin file.',
 });
 
 const notReleased = defineFault<{ differing: readonly string[] }>('installer/not-as-released', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ differing }) => `This is not what its project has released:\n  ${differing.join('\n  ')}`,
+  title: ({ differing }) => `These artifacts differ from their upstream release:\n  ${differing.join('\n  ')}`,
   state: () => 'No pin was written or changed.',
   remedy: () =>
-    'Copy it into the mirror again as it is, an image with all of its processors. Where you know why it differs, `--trust` pins it all the same.',
+    'Copy them to the mirror again unchanged, including all platforms of an image. If you know why they differ, `--trust` pins them anyway.',
 });
 
 export interface Pinned {
-  /** Those of before, and the new ones. */
+  /** The existing pins and the new ones. */
   readonly pins: Pins;
-  /** What could be neither pinned nor compared, and why. */
+  /** The artifacts whose digest could not be resolved, each with the reason. */
   readonly unanswered: readonly string[];
-  /** What was pinned just now although it is not what was released. */
+  /** The artifacts that were just pinned although they differ from their upstream release. */
   readonly trusted: readonly string[];
 }
 
 /**
- * Asks for each digest where the cluster would fetch it. No pin ever moves: fault `installer/digest-changed`. What has none yet and
- * differs from its release is fault `installer/not-as-released`, unless it is trusted.
+ * Resolves each artifact's digest at the place where the cluster would fetch it, and pins it. An existing pin never
+ * changes (fault `installer/digest-changed`). An unpinned artifact that differs from its upstream release is fault
+ * `installer/not-as-released`, unless it is trusted.
  */
 export async function pinArtifacts(
   { artifacts, isTrusted }: { readonly artifacts: readonly Artifact[]; readonly isTrusted: boolean },
@@ -48,12 +49,12 @@ export async function pinArtifacts(
     }
     const [pinned, content] = [pins.get(from), now.packed ?? now.digest];
     if (pinned !== undefined) {
-      if (pinned !== now.digest) changed.push(`${from} is ${now.digest}, and was pinned as ${pinned}`);
+      if (pinned !== now.digest) changed.push(`${from} is ${now.digest}, but was pinned as ${pinned}`);
       continue;
     }
-    // A commit says nothing of the file that somebody has made of it for a mirror.
+    // A release identified by a commit cannot be compared with the file that was built from it for a mirror.
     if (released?.startsWith('sha256:') && released !== content)
-      differing.push(`${from} is ${content}, and was released as ${released}`);
+      differing.push(`${from} is ${content}, but was released as ${released}`);
     pins.set(from, now.digest);
   }
   if (changed.length > 0) throw digestChanged({ changed });

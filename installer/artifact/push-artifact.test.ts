@@ -13,7 +13,7 @@ const wish = {
   login: { user: 'a', password: 'b' },
 };
 
-/** A registry that accepts everything and keeps nothing. */
+/** Pushes to a registry that accepts everything and stores nothing. */
 function pushTo({ challenge = 'Basic', location = '/upload', holds = '' }) {
   const calls: HttpDownloadCall[] = [];
   const open: OpenHttp = async (call) => {
@@ -25,11 +25,11 @@ function pushTo({ challenge = 'Basic', location = '/upload', holds = '' }) {
 }
 
 describe('pushArtifact', () => {
-  it('is not done because it was accepted', async () => {
-    await expect(pushTo({}).pushed).rejects.toThrow('main does not name it');
+  it('fails if the push was accepted but the tag does not point to it', async () => {
+    await expect(pushTo({}).pushed).rejects.toThrow('the tag main does not point to it');
   });
 
-  it('leaves alone what another program has pushed', async () => {
+  it('does not overwrite what another tool has pushed', async () => {
     const { pushed, calls } = pushTo({ holds: '{"config":{"digest":"sha256:1"}}' });
     await expect(pushed).rejects.toMatchObject({ code: 'installer/push-takes-away' });
     expect(calls.filter(({ method }) => method !== 'GET')).toEqual([]);
@@ -37,11 +37,11 @@ describe('pushArtifact', () => {
 
   it('sends no password without TLS', async () => {
     const { pushed, calls } = pushTo({ challenge: 'Bearer realm="http://tokens.lab/"' });
-    await expect(pushed).rejects.toThrow('has no TLS');
+    await expect(pushed).rejects.toThrow('does not use TLS');
     expect(calls).toHaveLength(1);
   });
 
-  it('gives the login to no other host that takes the upload', async () => {
+  it('does not send the credentials to an upload host other than the registry', async () => {
     const { pushed, calls } = pushTo({ location: 'https://store.lab/upload' });
     await pushed.catch(() => undefined);
     const elsewhere = calls.filter(({ url }) => url.startsWith('https://store.lab/'));

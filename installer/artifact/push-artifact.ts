@@ -9,20 +9,20 @@ const pushTakesAway = defineFault<{ at: string; lost: readonly string[] }>('inst
   kind: 'operator',
   exitCode: 3,
   title: ({ at, lost }) =>
-    `${at} holds what this push lacks, and Flux may remove that from the cluster:\n  ${lost.join('\n  ')}`,
-  state: () => 'The tag names what it named before.',
-  remedy: () => 'Name the folder with your own files by --from, or say --prune if all of this is to go.',
+    `${at} contains files that this push lacks, and Flux may prune their objects from the cluster:\n  ${lost.join('\n  ')}`,
+  state: () => 'The tag was not changed.',
+  remedy: () => 'Pass the folder with your own files with --from, or use --prune to remove them.',
 });
 
 export interface PushWish extends RegistryPlace {
   readonly tag: string;
-  /** Files that the tag has now may be lacking. */
+  /** Allows removing files that the tag currently contains. */
   readonly prune: boolean;
 }
 
 /**
- * Makes a tag name the artifact (OCI distribution, "Push"), and reads it back. Faults: `installer/push-takes-away`,
- * `installer/registry-refused`.
+ * Pushes the artifact under a tag (OCI distribution spec, "Push") and reads it back. Faults:
+ * `installer/push-takes-away`, `installer/registry-refused`.
  */
 export async function pushArtifact(
   artifact: OciArtifact,
@@ -47,15 +47,15 @@ export async function pushArtifact(
   }
   await ask({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
   if (digestOf((await readTag()).bytes) === manifest.digest) return 'pushed';
-  throw registryRefused({ url: wish.url, why: `it was accepted, but ${wish.tag} does not name it` });
+  throw registryRefused({ url: wish.url, why: `the push was accepted, but the tag ${wish.tag} does not point to it` });
 }
 
-/** Of what somebody else has pushed nothing is known, so all of it counts as lost. */
+/** Lists the paths in a pushed artifact. Those of another tool's artifact are unknown, so all of it counts as lost. */
 async function pathsIn(manifest: Buffer, ask: AskRegistry): Promise<readonly string[]> {
   const digest = digText(parseJson(manifest), 'config', 'digest');
   const config = digest === undefined ? undefined : await ask({ method: 'GET', url: `blobs/${digest}` }, [200]);
   const paths = config === undefined ? [] : digList(parseJson(config.bytes), 'paths').map(String);
-  return paths.length > 0 ? paths : ['whatever another program has pushed there'];
+  return paths.length > 0 ? paths : ['the contents pushed by another tool'];
 }
 
 function parseJson(bytes: Buffer): unknown {

@@ -4,7 +4,10 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { encodeArtifact } from './encode-artifact.ts';
 import { type PushWish, pushArtifact } from './push-artifact.ts';
 
-/** Each chart of a service, beside the platform, with its version as its tag. Nothing follows such a tag before a platform names it. */
+/**
+ * Pushes each service chart to the platform's repository, tagged with its version. Nothing uses such a tag until a
+ * platform references it.
+ */
 export async function pushServiceCharts(
   spec: RackSpec,
   wish: PushWish,

@@ -1,4 +1,4 @@
-/** Where a registry hands out tokens, as its refusal names it: `Bearer realm="…",service="…",scope="…"`. */
+/** Returns the token URL from a WWW-Authenticate challenge: `Bearer realm="…",service="…",scope="…"`. */
 export function parseChallenge(challenge = ''): URL | undefined {
   const word = (name: string) => new RegExp(`${name}="([^"]*)"`).exec(challenge)?.[1];
   const url = URL.parse(word('realm') ?? '');
@@ -10,7 +10,7 @@ export function parseChallenge(challenge = ''): URL | undefined {
   return url;
 }
 
-/** The token in the answer from there, by either of its names. */
+/** Returns the `token` or `access_token` of a token response. */
 export function parseToken(text: string): string | undefined {
   try {
     const { token, access_token: other } = JSON.parse(text) as { token?: unknown; access_token?: unknown };

@@ -8,7 +8,7 @@ it.each([
   ['image', 'registry.lab.example/a:1', false],
   ['chart', 'oci://registry.lab/charts/a:1', true],
   ['chart', 'oci://ghcr.io/charts/a:1', false],
-] as const)('the login of the mirror goes along for the %s %s: %s', async (kind, from, isSent) => {
+] as const)('sends the mirror credentials for the %s %s: %s', async (kind, from, isSent) => {
   const calls: object[] = [];
   const refuse = async (call: { readonly url: string }) => {
     calls.push(call);

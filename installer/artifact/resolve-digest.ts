@@ -9,16 +9,19 @@ import { digestOf } from './encode-artifact.ts';
 
 export interface DigestDeps {
   readonly spec: RackSpec;
-  /** Goes to the host of `platform.source.charts` alone. */
+  /** Sent only to the host of `platform.source.charts`. */
   readonly login?: RegistryPlace['login'];
   readonly askHttp: AskHttp;
   readonly openHttp: OpenHttp;
 }
 
-/** `packed`: of a chart in a registry, the digest of its file, which is the one that its project tells. */
+/**
+ * `packed` is set for a chart in a registry: the digest of the chart archive, which is what the upstream project
+ * publishes.
+ */
 export type Resolved = { readonly digest: string; readonly packed?: string | undefined } | { readonly why: string };
 
-/** The digest that something has now: by its registry, by the index of its Helm repository, or by its content. Never rejects. */
+/** Resolves an artifact's current digest from its registry, its Helm repository index or its content. Never rejects. */
 export function resolveDigest(
   { kind, from }: Pick<Artifact, 'kind' | 'from'>,
   deps: DigestDeps,
@@ -75,14 +78,14 @@ const inIndex: Resolve = async (from, deps, signal) => {
 const ofFile: Resolve = async (from, deps, signal) =>
   /\.ya?ml$/.test(from)
     ? { digest: digestOf(await read(from, deps, signal)) }
-    : { why: 'it has a digest only in a mirror' };
+    : { why: 'its digest can only be resolved in a mirror' };
 
 const told = (digest = ''): Resolved =>
-  /^sha256:[0-9a-f]{64}$/.test(digest) ? { digest } : { why: 'no digest is told' };
+  /^sha256:[0-9a-f]{64}$/.test(digest) ? { digest } : { why: 'no digest was returned' };
 
 async function read(url: string, { openHttp }: DigestDeps, signal: AbortSignal): Promise<Buffer> {
   const { status, body } = await openHttp({ method: 'GET', url }, signal);
   const bytes = await buffer(body);
-  if (status !== 200) throw new Error(`${url} answers ${status}`);
+  if (status !== 200) throw new Error(`${url} returned status ${status}`);
   return bytes;
 }

@@ -1,7 +1,10 @@
 import type { Endpoint, Listener, Network } from '../../core/ports.ts';
 import type { OciArtifact } from './encode-artifact.ts';
 
-/** A registry of one artifact, to read. It has no tags: values may be secret, and only who knows the digest gets them. */
+/**
+ * Serves one artifact as a read-only registry. It has no tags: the values may be secret, so a client must know the
+ * digest.
+ */
 export const serveArtifact = (
   { manifest, config, layer }: OciArtifact,
   at: Endpoint,

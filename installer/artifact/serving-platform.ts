@@ -3,7 +3,10 @@ import type { RackJob } from '../../rack/run/run-on-rack.ts';
 import { platformArtifact } from './platform-artifact.ts';
 import { serveArtifact } from './serve-artifact.ts';
 
-/** The job with the platform served beside it, where the rack file asks for that. A port that cannot be had is told before any plan. */
+/**
+ * Wraps a job so that the platform artifact is served while it runs, if the rack file asks for that. An unavailable
+ * port is reported before any plan is shown.
+ */
 export const servingPlatform = (job: RackJob): RackJob => ({
   ...job,
   async work(rack) {

@@ -7,7 +7,7 @@ import { imageChecks } from './image-checks.ts';
 import { linkChecks } from './link-checks.ts';
 import { rackChecks } from './rack-checks.ts';
 
-/** Every check of a machine, in the order in which they are shown. Ids never change once shipped. */
+/** All preflight checks of a machine, in display order. Released ids never change. */
 export const machineChecks: readonly MachineCheck[] = [
   ...identityChecks,
   ...hardwareChecks,
@@ -17,7 +17,7 @@ export const machineChecks: readonly MachineCheck[] = [
   ...addressChecks,
 ];
 
-/** Every check before the first write, by its id. */
+/** All preflight checks by id. */
 export const catalog: ReadonlyMap<string, MachineCheck | RackCheck> = new Map(
   [...rackChecks, ...machineChecks].map((check) => [check.id, check]),
 );

@@ -6,17 +6,17 @@ import type { MachineProbes, RackProbes } from './probes/probes.ts';
 
 export type Finding = Pick<CheckResult, 'status' | 'says' | 'hint'>;
 
-/** Everything that is known of one machine that is to be written. */
+/** Everything that is known about a machine that is to be installed. */
 export interface MachineSubject {
   readonly spec: RackSpec;
   readonly entry: MachineSpec;
   readonly rack: Rack;
-  /** Absent while the machine was not seen. */
+  /** Absent until the machine has been seen. */
   readonly machine?: Machine;
-  /** Absent while it does not answer. */
+  /** Absent while the machine is unreachable. */
   readonly talos?: TalosObservation;
   readonly probes: MachineProbes;
-  /** Milliseconds since 1970 on this computer. */
+  /** This computer's time, in milliseconds since 1970. */
   readonly now: number;
 }
 
@@ -28,20 +28,20 @@ export interface RackSubject {
 
 interface CheckRow {
   readonly id: string;
-  /** What it makes sure of, in a few words. */
+  /** What the check verifies, in a few words. */
   readonly title: string;
-  /** It protects what may be lost for ever, so that no reason is good enough to ignore it. */
+  /** The check protects against permanent data loss and cannot be overridden. */
   readonly isFinal?: true;
-  /** It reads nothing but the rack file, and therefore always knows. */
+  /** The check reads only the rack file, so its result is never unknown. */
   readonly isOfFile?: true;
 }
 
-/** One row of the catalog: a pure function of what is known. */
+/** A preflight check of one machine: a pure function of the known facts. */
 export interface MachineCheck extends CheckRow {
   readonly judge: (subject: MachineSubject) => Finding;
 }
 
-/** A check of the rack as a whole; when it fails, nothing is written at all. */
+/** A preflight check of the whole rack. If it fails, no disk is written. */
 export interface RackCheck extends CheckRow {
   readonly judge: (subject: RackSubject) => Finding;
 }
@@ -51,6 +51,6 @@ export const fail = (says: string, hint: string): Finding => ({ status: 'fail', 
 export const pending = (says: string, hint: string): Finding => ({ status: 'pending', says, hint });
 export const unknown = (says: string, hint: string): Finding => ({ status: 'unknown', says, hint });
 
-/** For what a machine that does not answer cannot tell. */
+/** The result of a check that needs facts from an unreachable machine. */
 export const notAnswering = (name: string): Finding =>
-  pending(`${name} does not answer yet`, 'Wait for it to boot; if it does not come up, look at its console.');
+  pending(`${name} is not reachable yet`, 'Wait for it to boot. If it does not come up, check its console.');

@@ -15,14 +15,19 @@ import {
   unknown,
 } from './check.ts';
 
-/** Talos' system requirements: 10 GiB, in units of 10^9 bytes as on a label. */
+/** The minimum disk size. Talos requires 10 GiB; this counts in units of 10^9 bytes, as disk labels do. */
 const leastGigabytes = 10;
 const gigabyte = 1_000_000_000;
 
-/** Talos reads what is on its disks within seconds of its start; a disk that is not read by then does not answer. */
+/**
+ * Talos probes its disks within seconds of booting. A disk that is still unprobed after this time is not responding.
+ */
 const probingSpan: Millis = minutes(10);
 
-/** Judges the one disk that is to be written; where there is none, the check `install-disk` says so. */
+/**
+ * Applies a check to the install disk. If the selector does not resolve to one disk, the `install-disk` check reports
+ * that.
+ */
 const ofInstallDisk =
   (judge: (disk: Disk, subject: MachineSubject) => Finding) =>
   (subject: MachineSubject): Finding => {
@@ -30,46 +35,49 @@ const ofInstallDisk =
     if (talos === undefined) return notAnswering(entry.name);
     const choice = resolveDisk(entry.disk, talos.disks);
     if (choice.kind === 'one' || choice.kind === 'nameless') return judge(choice.disk, subject);
-    return unknown(`There is not one install disk (${choice.kind}).`, 'See the check install-disk.');
+    return unknown(
+      `The selector does not resolve to one install disk (${choice.kind}).`,
+      'See the install-disk check.',
+    );
   };
 
 const isOverdue = ({ talos, now }: Pick<MachineSubject, 'talos' | 'now'>): boolean =>
   now - (parseTimestamp(talos?.bootMark ?? '') ?? now) > probingSpan;
 
-/** The paths of disks that nobody has read, though there is something to read; empty when there are none. */
+/** The paths of the unprobed disks with a non-zero size, separated by commas. Empty if there are none. */
 const unreadIn = (disks: readonly Disk[]): string =>
   disks
     .filter(({ isUnprobed, sizeBytes }) => isUnprobed === true && sizeBytes > 0n)
     .map(({ path }) => path)
     .join(', ');
 
-/** What joins several disks to one thing, so that writing one of them breaks what is on the others. */
+/** Signatures of formats that span several disks, where wiping one disk damages the data on the others. */
 const joining = /^(lvm2|linux_raid|isw_raid|ddf_raid|mdraid|zfs|drbd|btrfs|bcache|ceph_bluestore)/i;
 
-/** Which disk is written, what is on it, and whether it is fit for it. */
+/** Preflight checks of the install disk: which one it is, what it contains, and whether it is suitable. */
 export const diskChecks: readonly MachineCheck[] = [
   {
     id: 'install-disk',
-    title: 'exactly one disk, told from all others by serial or WWID',
+    title: 'exactly one disk matches, with a unique serial or WWID',
     isFinal: true,
     judge: ({ entry, talos }) => {
       if (talos === undefined) return notAnswering(entry.name);
       const choice = resolveDisk(entry.disk, talos.disks);
       switch (choice.kind) {
         case 'one':
-          return pass(`It is ${renderDisk(choice.disk)}.`);
+          return pass(`The install disk is ${renderDisk(choice.disk)}.`);
         case 'nameless':
-          return fail(`${renderDisk(choice.disk)} has no serial or WWID of its own.`, 'Use a disk that has one.');
+          return fail(`${renderDisk(choice.disk)} has no unique serial or WWID.`, 'Use a disk that has one.');
         case 'several':
           return fail(
-            `The selector fits ${choice.disks.length} disks: ${choice.disks.map(renderDisk).join('; ')}.`,
-            'Name the disk by its serial or wwid in the rack file.',
+            `The selector matches ${choice.disks.length} disks: ${choice.disks.map(renderDisk).join('; ')}.`,
+            'Select the disk by serial or wwid in the rack file.',
           );
         case 'none':
           if (choice.disks.length === 0)
-            return unknown(`${entry.name} shows no disk at all.`, 'Wait for its controller, or look at its cabling.');
+            return unknown(`${entry.name} reports no disks.`, 'Wait for its disk controller, or check the cabling.');
           return fail(
-            `The selector (${renderWish(entry.disk)}) fits none of ${choice.disks.map(renderDisk).join('; ')}.`,
+            `The selector (${renderWish(entry.disk)}) matches none of ${choice.disks.map(renderDisk).join('; ')}.`,
             explainMisfit(entry.disk, choice.disks),
           );
       }
@@ -77,17 +85,17 @@ export const diskChecks: readonly MachineCheck[] = [
   },
   {
     id: 'install-disk-content',
-    title: 'what is on the install disk was read, so that nothing is lost unseen',
+    title: 'the contents of the install disk are known before it is wiped',
     isFinal: true,
     judge: ofInstallDisk((disk, subject) => {
       if (disk.isUnprobed === true) {
-        const says = `Talos has not read what is on ${disk.path}`;
+        const says = `Talos has not probed ${disk.path}`;
         return isOverdue(subject)
-          ? fail(`${says} since it was started.`, 'The disk may be broken: look at the kernel log of the machine.')
-          : pending(`${says} yet.`, 'It does soon after it has started.');
+          ? fail(`${says} since it booted.`, "The disk may be faulty: check the machine's kernel log.")
+          : pending(`${says} yet.`, 'Talos probes disks soon after it boots.');
       }
-      if (disk.signatures.length === 0) return pass(`Talos recognises nothing on ${disk.path}.`);
-      return pass(`${disk.path} holds ${disk.signatures.join(', ')}: all of it will be lost.`);
+      if (disk.signatures.length === 0) return pass(`Talos found no known signature on ${disk.path}.`);
+      return pass(`${disk.path} contains ${disk.signatures.join(', ')}: all of it will be lost.`);
     }),
   },
   {
@@ -95,33 +103,33 @@ export const diskChecks: readonly MachineCheck[] = [
     title: 'the install disk is large enough',
     judge: ofInstallDisk((disk) => {
       const size = Math.round(Number(disk.sizeBytes) / gigabyte);
-      if (disk.sizeBytes === 0n) return unknown(`${disk.path} does not say its size.`, 'Look at its controller.');
-      const says = `${disk.path} has ${size} GB; Talos needs ${leastGigabytes}.`;
+      if (disk.sizeBytes === 0n) return unknown(`${disk.path} does not report its size.`, 'Check its disk controller.');
+      const says = `${disk.path} has ${size} GB; Talos needs ${leastGigabytes} GB.`;
       return size >= leastGigabytes ? pass(says) : fail(says, 'Choose a larger disk.');
     }),
   },
   {
     id: 'install-disk-fixed',
-    title: 'the install disk cannot be pulled out like a memory stick',
+    title: 'the install disk is not removable',
     judge: ofInstallDisk(({ path, transport }) => {
       if (transport === undefined || transport === '')
-        return unknown(`How ${path} is attached is not known.`, 'Look at the machine.');
+        return unknown(`The transport of ${path} is unknown.`, 'Inspect the machine.');
       if (transport !== 'usb' && transport !== 'mmc') return pass(`${path} is attached by ${transport}.`);
-      return fail(`${path} is attached by ${transport}: it may be a stick or a card.`, 'Choose a built-in disk.');
+      return fail(
+        `${path} is attached by ${transport}: it may be a USB stick or a memory card.`,
+        'Choose an internal disk.',
+      );
     }),
   },
   {
     id: 'install-disk-alone',
-    title: 'no other disk needs what is on the install disk',
+    title: 'the install disk shares no array or volume group with another disk',
     judge: ofInstallDisk((disk, subject) => {
       const { disks = [] } = subject.talos ?? {};
       const unread = (some: readonly Disk[]) =>
         isOverdue(subject)
-          ? fail(
-              `Talos has not read what is on ${unreadIn(some)} since it was started.`,
-              'It may be broken: pull it out.',
-            )
-          : pending(`What is on ${unreadIn(some)} is not known yet.`, 'Talos reads it soon after it has started.');
+          ? fail(`Talos has not probed ${unreadIn(some)} since it booted.`, 'The disk may be faulty: remove it.')
+          : pending(`The contents of ${unreadIn(some)} are not known yet.`, 'Talos probes disks soon after it boots.');
       if (disk.isUnprobed === true) return unread([disk]);
       const kindsOn = ({ signatures }: Disk) =>
         signatures.flatMap((one) => joining.exec(one)?.[1]?.toLowerCase() ?? []);
@@ -130,14 +138,14 @@ export const diskChecks: readonly MachineCheck[] = [
       if (others.length === 0 && own.size > 0 && unreadIn(disks) !== '') return unread(disks);
       if (others.length === 0) return pass(`No other disk shares an array or a volume group with ${disk.path}.`);
       return fail(
-        `${[disk, ...others].map(({ path }) => path).join(' and ')} carry ${[...own].join(', ')}: they may be parts of one thing.`,
+        `${[disk, ...others].map(({ path }) => path).join(' and ')} contain ${[...own].join(', ')}: they may belong to one array or volume group.`,
         'Move the data off these disks first, or choose another install disk.',
       );
     }),
   },
   {
     id: 'old-install',
-    title: 'no disk holds an old Talos, which would start instead',
+    title: 'no disk has an old Talos install that would boot instead',
     isFinal: true,
     judge: ({ entry, talos, now }) => {
       if (talos === undefined) return notAnswering(entry.name);
@@ -145,51 +153,51 @@ export const diskChecks: readonly MachineCheck[] = [
       const found = talos.systemDisk === undefined ? metas : [`/dev/${talos.systemDisk}`];
       if (found.length > 0)
         return fail(
-          `${[...new Set(found)].join(', ')} holds an old Talos.`,
-          `If nobody misses it, wipe it: rackwright wipe ${entry.name} RACKFILE`,
+          `An old Talos install is on ${[...new Set(found)].join(', ')}.`,
+          `If it is no longer needed, wipe it: rackwright wipe ${entry.name} RACKFILE`,
         );
       if (talos.holdsMeta)
-        return pending(`Of ${entry.name}: ${takesItselfForInstalled(entry.name)}.`, 'It installs nothing before that.');
+        return pending(`${entry.name}: ${takesItselfForInstalled(entry.name)}.`, 'Talos will not install until then.');
       const unread = unreadIn(talos.disks);
       if (unread !== '' && isOverdue({ talos, now }))
-        return unknown(
-          `Talos has not read what is on ${unread} since it was started.`,
-          'It may be broken: pull it out.',
-        );
+        return unknown(`Talos has not probed ${unread} since it booted.`, 'The disk may be faulty: remove it.');
       if (unread !== '')
-        return pending(`What is on ${unread} is not known yet.`, 'Talos reads it soon after it has started.');
-      return pass('No disk holds an old Talos.');
+        return pending(`The contents of ${unread} are not known yet.`, 'Talos probes disks soon after it boots.');
+      return pass('No disk has an old Talos install.');
     },
   },
   {
     id: 'data-disks',
-    title: 'the disks for data are there, and other disks stay as they are',
+    title: 'the data disks are present, and other disks are left untouched',
     judge: ({ entry, talos }) => {
       if (talos === undefined) return notAnswering(entry.name);
       const { disks } = talos;
       const choice = resolveDisk(entry.disk, disks);
-      if (choice.kind !== 'one') return unknown('Which disk is written is not known.', 'See the check install-disk.');
+      if (choice.kind !== 'one') return unknown('The install disk is not known.', 'See the install-disk check.');
       const missing = (entry.storage ?? []).find((wish) => storageDisks([wish], disks).length === 0);
       const others = disks.filter(({ name, transport }) => name !== choice.disk.name && transport !== undefined);
       const list = others.map(renderDisk).join('; ') || 'no other disk';
       return missing === undefined
         ? pass(`Not written: ${list}.`)
-        : fail(`No disk is protected by storage (${renderWish(missing)}): ${list}.`, explainMisfit(missing, others));
+        : fail(
+            `The storage selector (${renderWish(missing)}) matches no disk, so it protects none: ${list}.`,
+            explainMisfit(missing, others),
+          );
     },
   },
   {
     id: 'disk-latency',
-    title: 'the disk is quick enough for etcd',
+    title: 'the install disk is fast enough for etcd',
     judge: ofInstallDisk(({ path, rotational }, { entry }) => {
-      if (entry.role === 'worker') return pass('There is no etcd on a worker.');
+      if (entry.role === 'worker') return pass('A worker does not run etcd.');
       if (rotational)
         return fail(
-          `${path} is a rotating disk: etcd needs a write to be on the disk within 10 ms.`,
-          'Choose a solid-state disk for the control plane.',
+          `${path} is a rotational disk: etcd needs an fsync latency below 10 ms.`,
+          'Choose an SSD for the control plane.',
         );
       return unknown(
-        `${path} is a solid-state disk; how long a write takes cannot be measured in maintenance mode.`,
-        'Measure it from another Linux (fio --rw=write --ioengine=sync --fdatasync=1 --bs=2300 on a spare partition), or watch etcd_disk_wal_fsync_duration_seconds once it runs: 99 of 100 below 10 ms.',
+        `${path} is an SSD; its write latency cannot be measured in maintenance mode.`,
+        'Measure it from another Linux system (fio --rw=write --ioengine=sync --fdatasync=1 --bs=2300 on a spare partition), or watch etcd_disk_wal_fsync_duration_seconds once etcd runs: the 99th percentile should be below 10 ms.',
       );
     }),
   },

@@ -1,30 +1,31 @@
 import { minorOf } from '../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../core/values/plural.ts';
 import { fail, type MachineCheck, type MachineSubject, notAnswering, pass, unknown } from './check.ts';
 
-/** Talos' own minimum by role (its system requirements): processor cores, and MiB as a machine of 2 GB and 1 GB reports it. */
+/** Talos' minimum system requirements by role. The memory is what machines with 2 GB and 1 GB report, in MiB. */
 const minimum = { controlplane: { cores: 2, memoryMiB: 1900 }, worker: { cores: 1, memoryMiB: 950 } } as const;
 
-/** Why a fact is not there, in the words of whoever tried to read it. */
+/** Returns the error that was recorded when a fact could not be read. */
 const whyNot = ({ talos }: MachineSubject, fact: string): string =>
-  talos?.unknown?.find((one) => one.fact === fact)?.why ?? 'Talos does not say it in maintenance mode';
+  talos?.unknown?.find((one) => one.fact === fact)?.why ?? 'Talos does not report it in maintenance mode';
 
-const look = 'Look at the inventory of its management controller, or go on without knowing.';
+const look = 'Check the hardware inventory in its BMC, or continue without this check.';
 
-/** Whether the board is fit for its role, and starts what will be installed. */
+/** Preflight checks that the hardware suits its role and can boot what will be installed. */
 export const hardwareChecks: readonly MachineCheck[] = [
   {
     id: 'cpu',
-    title: 'enough processor cores for the role',
+    title: 'enough CPU cores for the role',
     judge: (subject) => {
       const { entry, talos } = subject;
       if (talos === undefined) return notAnswering(entry.name);
       const processors = talos.hardware?.processors;
-      // A virtual machine may name its processors and not their cores.
+      // A virtual machine may list processors without core counts.
       if (processors === undefined || processors.length === 0 || processors.some(({ cores }) => cores === undefined))
-        return unknown(`The number of cores is not known: ${whyNot(subject, 'processors')}.`, look);
+        return unknown(`The number of CPU cores is unknown: ${whyNot(subject, 'processors')}.`, look);
       const cores = processors.reduce((sum, one) => sum + (one.cores ?? 0), 0);
       const wanted = minimum[entry.role].cores;
-      const says = `It has ${cores} cores; a ${entry.role} needs ${wanted}.`;
+      const says = `It has ${plural(cores, 'core')}; a ${entry.role} needs ${wanted}.`;
       return cores >= wanted ? pass(says) : fail(says, 'Use a larger machine, or make it a worker.');
     },
   },
@@ -36,59 +37,59 @@ export const hardwareChecks: readonly MachineCheck[] = [
       if (talos === undefined) return notAnswering(entry.name);
       const memory = talos.hardware?.memory;
       if (memory === undefined || memory.totalMiB === 0)
-        return unknown(`Its memory is not known: ${whyNot(subject, 'memory')}.`, look);
+        return unknown(`The memory size is unknown: ${whyNot(subject, 'memory')}.`, look);
       const wanted = minimum[entry.role].memoryMiB;
-      const says = `It has ${memory.totalMiB} MiB; a ${entry.role} needs ${wanted}.`;
+      const says = `It has ${memory.totalMiB} MiB; a ${entry.role} needs ${wanted} MiB.`;
       return memory.totalMiB >= wanted ? pass(says) : fail(says, 'Add memory, or make it a worker.');
     },
   },
   {
     id: 'firmware-mode',
-    title: 'it was started by UEFI',
+    title: 'it booted in UEFI mode',
     judge: (subject) => {
       const { entry, talos } = subject;
       if (talos === undefined) return notAnswering(entry.name);
       const mode = talos.hardware?.firmwareMode;
-      if (mode === undefined)
-        return unknown(`The firmware mode is not known: ${whyNot(subject, 'firmwareMode')}.`, look);
+      if (mode === undefined) return unknown(`The firmware mode is unknown: ${whyNot(subject, 'firmwareMode')}.`, look);
       if (mode === 'uefi') return pass('Its firmware runs in UEFI mode.');
       return fail(
-        'Its firmware runs in BIOS mode; what is installed then may not start.',
-        'Set the firmware to UEFI and boot it again.',
+        'Its firmware runs in BIOS mode; the installed system may not boot.',
+        'Set the firmware to UEFI mode and reboot.',
       );
     },
   },
   {
     id: 'secure-boot',
-    title: 'Secure Boot and the installer fit',
+    title: 'the installer matches the Secure Boot state',
     judge: (subject) => {
       const { spec, entry, talos } = subject;
       if (talos === undefined) return notAnswering(entry.name);
       const isOn = talos.hardware?.secureBoot;
       const isSigned = spec.talos.secureBoot === true || /secureboot/.test(spec.talos.installer ?? '');
-      if (isOn === undefined) return unknown(`Secure Boot is not known: ${whyNot(subject, 'secureBoot')}.`, look);
+      if (isOn === undefined)
+        return unknown(`The Secure Boot state is unknown: ${whyNot(subject, 'secureBoot')}.`, look);
       if (isOn && !isSigned)
         return fail(
-          'Secure Boot is on, and the installer is not the signed one: the machine would not start from its disk.',
-          'Set talos.secureBoot in the rack file, or switch Secure Boot off.',
+          'Secure Boot is on, but the installer is not signed: the machine would not boot from its disk.',
+          'Set talos.secureBoot in the rack file, or disable Secure Boot.',
         );
       if (!isOn && isSigned)
-        return pass('Secure Boot is off, and the signed installer starts all the same; its keys are not enforced.');
+        return pass('Secure Boot is off. The signed installer still boots, but its signatures are not enforced.');
       return pass(isOn ? 'Secure Boot is on, and the installer is signed.' : 'Secure Boot is off.');
     },
   },
   {
     id: 'talos-version',
-    title: 'the booted Talos takes the config of the installed one',
+    title: 'the booted Talos accepts the config of the version to install',
     judge: ({ spec, entry, talos }) => {
       if (talos === undefined) return notAnswering(entry.name);
       const [booted, wanted] = [minorNumber(talos.version), minorNumber(spec.talos.version)];
       if (booted === undefined || wanted === undefined)
-        return unknown(`It says that it runs Talos ${talos.version}.`, 'Boot it from a release of Talos.');
-      const says = `It booted Talos ${talos.version}; ${spec.talos.version} is to be installed.`;
-      // An older Talos refuses keys of a newer config; a newer one takes those of an older.
+        return unknown(`It reports an unrecognized version: Talos ${talos.version}.`, 'Boot it from a Talos release.');
+      const says = `It booted Talos ${talos.version}; ${spec.talos.version} will be installed.`;
+      // An older Talos rejects the keys of a newer config; a newer one accepts an older config.
       if (booted >= wanted) return pass(says);
-      return fail(says, `Fetch the UKI of Talos ${minorOf(spec.talos.version)}, and boot the machine again.`);
+      return fail(says, `Download the UKI of Talos ${minorOf(spec.talos.version)} and reboot the machine.`);
     },
   },
 ];

@@ -4,7 +4,7 @@ import { parseOverride } from './override.ts';
 const machines = ['cp-1', 'cp-2'];
 
 describe('parseOverride', () => {
-  it('takes a check, a machine or all, and everything after = as the reason', () => {
+  it('parses the check, an optional machine, and everything after = as the reason', () => {
     expect(parseOverride('cpu=lab', machines)).toEqual({ check: 'cpu', reason: 'lab' });
     expect(parseOverride('cpu@cp-2=a = b @ c', machines)).toEqual({
       check: 'cpu',
@@ -14,15 +14,15 @@ describe('parseOverride', () => {
   });
 
   it.each([
-    ['cpus=x', /no check cpus.*Allowed are .*cpu, memory/s],
-    ['=x', /no check/],
-    ['', /no check/],
+    ['cpus=x', /unknown check cpus.*Valid checks: .*cpu, memory/s],
+    ['=x', /unknown check/],
+    ['', /unknown check/],
     ['cpu', /no reason/],
     ['cpu=  ', /no reason/],
     ['cpu@cp-2=', /no reason/],
-    ['cpu@cp-9=x', /no machine cp-9.*Allowed are cp-1, cp-2/s],
+    ['cpu@cp-9=x', /no machine cp-9.*Valid machines: cp-1, cp-2/s],
     ['cpu@=x', /no machine/],
-    ['vip@cp-1=x', /check of the whole rack/],
+    ['vip@cp-1=x', /applies to the whole rack/],
     ['install-disk=x', /cannot be overridden/],
     ['install-disk-content@cp-1=x', /cannot be overridden/],
     ['identity=x', /cannot be overridden/],

@@ -3,10 +3,10 @@ import { catalog } from './catalog.ts';
 import { overrideRefused } from './check-faults.ts';
 import { rackChecks } from './rack-checks.ts';
 
-/** An operator's reason to go on although a check fails. */
+/** The operator's reason for continuing although a preflight check fails. */
 export interface Override {
   readonly check: string;
-  /** Absent: for all machines. */
+  /** If absent, the override applies to all machines. */
   readonly machine?: string;
   readonly reason: string;
 }
@@ -17,7 +17,7 @@ export function parseOverride(text: string, machines: readonly string[]): Overri
   return ensureOverride({ check, ...(machine === undefined ? {} : { machine }), reason }, machines, text);
 }
 
-/** What was typed for `--override`, each time. Fault `installer/override-refused`. */
+/** Parses every `--override` argument. Fault `installer/override-refused`. */
 export const parseOverrides = ({
   overrides,
   rackFile,
@@ -29,7 +29,7 @@ export const parseOverrides = ({
   return overrides.map((text) => parseOverride(text, names));
 };
 
-/** An override that is allowed, wherever it comes from. Fault `installer/override-refused`. */
+/** Validates an override from the command line or a plan file. Fault `installer/override-refused`. */
 export function ensureOverride(
   { check, machine, reason }: Override,
   machines: readonly string[],
@@ -39,22 +39,25 @@ export function ensureOverride(
   const row = catalog.get(check);
   if (row === undefined)
     throw refuse(
-      `there is no check ${check === '' ? 'without a name' : check}`,
-      `Allowed are ${[...catalog.values()]
+      `unknown check ${check === '' ? '(empty name)' : check}`,
+      `Valid checks: ${[...catalog.values()]
         .filter((one) => one.isFinal !== true)
         .map(({ id }) => id)
         .join(', ')}.`,
     );
   if (row.isFinal === true)
-    throw refuse(`${check} protects data that would be lost for ever, and cannot be overridden`, 'Mend what it names.');
+    throw refuse(
+      `${check} protects against permanent data loss and cannot be overridden`,
+      'Fix the problem that it reports.',
+    );
   if (reason.trim() === '')
     throw refuse(
-      'it gives no reason',
-      `Say why, for instance --override ${check}='lab machine, no data'; it is kept in the journal.`,
+      'no reason given',
+      `Give a reason, for example --override ${check}='lab machine, no data'. It is recorded in the journal.`,
     );
   if (machine !== undefined && rackChecks.some(({ id }) => id === check))
-    throw refuse(`${check} is a check of the whole rack`, `Leave @${machine} out.`);
+    throw refuse(`${check} applies to the whole rack`, `Remove @${machine}.`);
   if (machine !== undefined && !machines.includes(machine))
-    throw refuse(`the rack file has no machine ${machine}`, `Allowed are ${machines.join(', ')}.`);
+    throw refuse(`the rack file has no machine ${machine}`, `Valid machines: ${machines.join(', ')}.`);
   return { check, ...(machine === undefined ? {} : { machine }), reason: reason.trim() };
 }

@@ -3,14 +3,17 @@ import { fail, pass, type RackCheck, unknown } from './check.ts';
 const mostWrong = 5000;
 const slightlyWrong = 1000;
 
-/** Keys minted by a wrong clock are not good yet on machines whose clock is right, and Talos refuses to bootstrap. */
+/**
+ * Checks this computer's clock. Certificates generated with a wrong clock are not yet valid on machines with a correct
+ * one, and Talos then refuses to bootstrap.
+ */
 export const ownClockCheck: RackCheck = {
   id: 'own-clock',
-  title: 'the clock of this computer is right',
+  title: "this computer's clock is correct",
   judge: ({ probes: { ownClock } }) => {
     const hint =
-      'Let chrony or systemd-timesyncd set it, or name in network.timeServers a server that this computer and the machines reach.';
-    if (ownClock === undefined) return unknown('The clock of this computer was not looked at.', hint);
+      'Synchronize it with chrony or systemd-timesyncd, or set network.timeServers to a server that both this computer and the machines can reach.';
+    if (ownClock === undefined) return unknown('The clock of this computer was not checked.', hint);
     const { isSynchronized, servers } = ownClock;
     const told = servers.flatMap(({ server, aheadOfServer, roundTrip = 0 }) =>
       aheadOfServer === undefined ? [] : [{ server, aheadOfServer, roundTrip }],
@@ -25,14 +28,14 @@ export const ownClockCheck: RackCheck = {
       return fail(`The clock of this computer is ${says}.`, hint);
     const isSlightly = told.some(({ aheadOfServer }) => Math.abs(aheadOfServer) > slightlyWrong);
     if (told.length > 0)
-      return pass(`The clock of this computer is ${says}${isSlightly ? ', which is more than it should be' : ''}.`);
+      return pass(`The clock of this computer is ${says}${isSlightly ? ', which is more than recommended' : ''}.`);
     const silent = servers.map(({ server }) => server).join(', ');
-    const nobody = silent === '' ? 'no time server is named' : `${silent} does not answer this computer`;
-    if (isSynchronized === true) return pass(`The system says that its clock is synchronised; ${nobody}.`);
-    if (isSynchronized === false) return fail(`The clock of this computer is not synchronised, and ${nobody}.`, hint);
+    const nobody = silent === '' ? 'no NTP server is configured' : `this computer cannot reach ${silent}`;
+    if (isSynchronized === true) return pass(`The operating system reports its clock as synchronized; ${nobody}.`);
+    if (isSynchronized === false) return fail(`The clock of this computer is not synchronized, and ${nobody}.`, hint);
     return unknown(
-      `The system does not tell whether its clock is synchronised, and ${nobody}.`,
-      'Compare it with another clock (date --utc), and name network.timeServers.',
+      `The operating system does not report whether its clock is synchronized, and ${nobody}.`,
+      'Compare it with another clock (date --utc), and set network.timeServers.',
     );
   },
 };

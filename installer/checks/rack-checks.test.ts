@@ -25,7 +25,7 @@ const dns = (answer: { kind: 'silent' } | { kind: 'knows-not' } | { kind: 'wildc
 const image = (answer: NonNullable<NonNullable<Change['probes']>['image']>['answer']): Change => ({
   probes: { image: { reference: 'r/x:v1', answer } },
 });
-/** What the system says, and what the one time server says, in milliseconds. */
+/** Probe results with the operating system's status and one NTP server's offset in milliseconds. */
 const ownClock = (isSynchronized: boolean | undefined, aheadOfServer?: number): Change => ({
   probes: {
     ownClock: {
@@ -39,10 +39,10 @@ const ours = observationOf(1, { mode: 'configured', stage: 'running' });
 const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, RegExp])[] = [
   ['control-planes', 'pass', {}, /3 control planes: 1 may fail/],
   ['control-planes', 'fail', { spec: first(2) }, /2 control planes/],
-  ['failure-domains', 'pass', { spec: domains('a', 'b', 'c', 'a') }, /No one rack/],
-  ['failure-domains', 'fail', { spec: domains('a', 'a', 'b', 'b') }, /With rack a a majority/],
-  ['failure-domains', 'unknown', {}, /cp-1, cp-2, cp-3 stands is not said/],
-  ['subnets', 'pass', {}, /are apart/],
+  ['failure-domains', 'pass', { spec: domains('a', 'b', 'c', 'a') }, /No single rack/],
+  ['failure-domains', 'fail', { spec: domains('a', 'a', 'b', 'b') }, /Losing rack a would lose etcd quorum/],
+  ['failure-domains', 'unknown', {}, /No failureDomain is set for cp-1, cp-2, cp-3/],
+  ['subnets', 'pass', {}, /do not overlap/],
   [
     'subnets',
     'fail',
@@ -55,37 +55,42 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, Re
     { observations: [observationOf(1, { addresses: [{ link: 'eno2', cidr: '10.244.3.4/24' }] })] },
     /10.244.3.4\/24 on eno2/,
   ],
-  ['vip', 'pass', {}, /Nobody answers for 10.0.0.10/],
+  ['vip', 'pass', {}, /10.0.0.10 is not in use/],
   [
     'vip',
     'pass',
     { probes: { vip: { kind: 'somebody', mac: mac(1) } }, observations: [ours] },
     /control plane of this cluster/,
   ],
-  ['vip', 'fail', { probes: { vip: { kind: 'somebody', mac: mac(1) } } }, /answers for 10.0.0.10/],
+  ['vip', 'fail', { probes: { vip: { kind: 'somebody', mac: mac(1) } } }, /10.0.0.10 is in use by/],
   ['vip', 'fail', { probes: { vip: { kind: 'ourselves' } } }, /this computer/],
-  ['vip', 'fail', { spec: network({ vip: '10.9.0.1' }) }, /no host of 10.0.0.0\/24/],
+  ['vip', 'fail', { spec: network({ vip: '10.9.0.1' }) }, /not a host address of 10.0.0.0\/24/],
   ['vip', 'unknown', { probes: { vip: { kind: 'unasked', why: 'no ARP' } } }, /no ARP/],
   ['own-clock', 'pass', {}, /is 0.0 s ahead of ntp.example\./],
-  ['own-clock', 'pass', ownClock(undefined, -3000), /3.0 s behind ntp.example, which is more than it should be/],
+  ['own-clock', 'pass', ownClock(undefined, -3000), /3.0 s behind ntp.example, which is more than recommended/],
   ['own-clock', 'pass', ownClock(false, 20), /0.0 s ahead of ntp.example/],
-  ['own-clock', 'pass', ownClock(true), /says that its clock is synchronised; ntp.example does not answer/],
+  ['own-clock', 'pass', ownClock(true), /reports its clock as synchronized; this computer cannot reach ntp.example/],
   ['own-clock', 'fail', ownClock(true, 60_000), /60.0 s ahead of ntp.example/],
-  ['own-clock', 'fail', ownClock(false), /is not synchronised, and ntp.example does not answer/],
-  ['own-clock', 'fail', { probes: { ownClock: { isSynchronized: false, servers: [] } } }, /no time server is named/],
-  ['own-clock', 'unknown', ownClock(undefined), /does not tell whether/],
-  ['gateway', 'pass', {}, /10.0.0.1 answers/],
-  ['gateway', 'fail', { probes: { gateway: { kind: 'nobody' } } }, /Nobody answers for the gateway/],
+  ['own-clock', 'fail', ownClock(false), /is not synchronized, and this computer cannot reach ntp.example/],
+  [
+    'own-clock',
+    'fail',
+    { probes: { ownClock: { isSynchronized: false, servers: [] } } },
+    /no NTP server is configured/,
+  ],
+  ['own-clock', 'unknown', ownClock(undefined), /does not report whether/],
+  ['gateway', 'pass', {}, /10.0.0.1 is reachable/],
+  ['gateway', 'fail', { probes: { gateway: { kind: 'nobody' } } }, /gateway .* is unreachable/],
   ['gateway', 'unknown', { spec: network({ gateway: undefined }) }, /names no gateway/],
   ['default-route', 'pass', {}, /10.0.0.1/],
-  ['default-route', 'fail', { spec: network({ gateway: undefined, nameservers: ['1.1.1.1'] }) }, /no way to 1.1.1.1/],
-  ['default-route', 'unknown', { spec: network({ gateway: undefined }) }, /inside of the subnet/],
-  ['dns', 'pass', {}, /10.0.0.1 know ghcr.io/],
-  ['dns', 'pass', { probes: { dns: { name: '10.0.0.5', answers: new Map() } } }, /machines fetch images from 10.0.0.5/],
-  ['dns', 'fail', dns({ kind: 'silent' }), /does not answer/],
-  ['dns', 'fail', dns({ kind: 'knows-not' }), /does not know ghcr.io/],
-  ['dns', 'fail', dns({ kind: 'wildcard', address: '1.2.3.4' }), /1.2.3.4, for names that nobody has/],
-  ['dns', 'unknown', { spec: network({ nameservers: [] }) }, /no name server/],
+  ['default-route', 'fail', { spec: network({ gateway: undefined, nameservers: ['1.1.1.1'] }) }, /no route to 1.1.1.1/],
+  ['default-route', 'unknown', { spec: network({ gateway: undefined }) }, /inside the subnet/],
+  ['dns', 'pass', {}, /ghcr.io is resolved by 10.0.0.1/],
+  ['dns', 'pass', { probes: { dns: { name: '10.0.0.5', answers: new Map() } } }, /machines pull images from 10.0.0.5/],
+  ['dns', 'fail', dns({ kind: 'silent' }), /is unreachable/],
+  ['dns', 'fail', dns({ kind: 'knows-not' }), /cannot resolve ghcr.io/],
+  ['dns', 'fail', dns({ kind: 'wildcard', address: '1.2.3.4' }), /nonexistent names to 1.2.3.4/],
+  ['dns', 'unknown', { spec: network({ nameservers: [] }) }, /no DNS server/],
   ['installer-image', 'pass', {}, /sha256:ab/],
   [
     'installer-image',
@@ -104,14 +109,14 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, Re
   ['network-between', 'unknown', {}, /within 2 ms/],
 ];
 
-describe('the checks of the rack', () => {
+describe('the preflight checks of the rack', () => {
   it.each(cases)('%s: %s', (id, status, change, words) => {
     const finding = rackChecks.find((check) => check.id === id)!.judge(rackSubject(change));
     expect(finding).toMatchObject({ status, says: expect.stringMatching(words) as string });
     expect(finding.hint === undefined).toBe(status === 'pass');
   });
 
-  it('have each a case that fails, one that passes, and one that nobody knows', () => {
+  it('each have a failing, a passing and an unknown test case', () => {
     for (const { id, isOfFile } of rackChecks) {
       const covered = new Set<string>(cases.filter((one) => one[0] === id).map((one) => one[1]));
       const wanted = isOfFile === true ? ['pass', 'fail'] : ['pass', 'fail', 'unknown'];

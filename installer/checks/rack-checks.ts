@@ -7,11 +7,12 @@ import {
   subnetContains,
   subnetsOverlap,
 } from '../../core/values/ipv4.ts';
+import { plural } from '../../core/values/plural.ts';
 import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
 import { fail, pass, type RackCheck, type RackSubject, unknown } from './check.ts';
 import { ownClockCheck } from './own-clock-check.ts';
 
-/** What concerns the rack as a whole. */
+/** Preflight checks of the whole rack. */
 export const rackChecks: readonly RackCheck[] = [
   {
     id: 'control-planes',
@@ -19,34 +20,34 @@ export const rackChecks: readonly RackCheck[] = [
     isOfFile: true,
     judge: ({ spec }) => {
       const count = controlPlanes(spec).length;
-      const says = `${count} control plane${count === 1 ? '' : 's'}`;
+      const says = plural(count, 'control plane');
       if (count % 2 === 1) return pass(`The rack has ${says}: ${(count - 1) / 2} may fail.`);
-      return fail(`The rack has ${says}.`, 'An odd number keeps a majority with one machine less.');
+      return fail(`The rack has ${says}.`, 'Use an odd number: it tolerates as many failures with one machine less.');
     },
   },
   {
     id: 'failure-domains',
-    title: 'control planes do not fail together',
+    title: 'control planes are in separate failure domains',
     judge: ({ spec }) => {
       const members = controlPlanes(spec);
       if (members.length === 1) return pass('There is one control plane.');
       const unnamed = members.filter(({ failureDomain }) => failureDomain === undefined);
-      const hint = 'Spread the control planes, and say in failureDomain where each is.';
+      const hint = 'Spread the control planes, and set failureDomain for each.';
       const most = (members.length - 1) / 2;
       for (const key of ['rack', 'pdu'] as const) {
         const places = members.flatMap(({ failureDomain }) => failureDomain?.[key] ?? []);
         const crowded = [...new Set(places)].find((place) => places.filter((one) => one === place).length > most);
-        // In a single rack there is nothing to spread over.
+        // With a single failure domain there is nothing to spread over.
         if (crowded !== undefined && domainsOf(spec, key).size > 1)
-          return fail(`With ${key} ${crowded} a majority of the control planes is gone.`, hint);
+          return fail(`Losing ${key} ${crowded} would lose etcd quorum.`, hint);
       }
-      if (unnamed.length > 0) return unknown(`Where ${names(unnamed)} stands is not said.`, hint);
-      return pass('No one rack or power feed that is named twice takes a majority away, or there is only one.');
+      if (unnamed.length > 0) return unknown(`No failureDomain is set for ${names(unnamed)}.`, hint);
+      return pass('No single rack or power feed holds a majority of the control planes, or there is only one.');
     },
   },
   {
     id: 'subnets',
-    title: 'nodes, pods and services have addresses of their own',
+    title: 'the node, pod and service subnets do not overlap',
     isOfFile: true,
     judge: ({ spec: { network, cluster, machines }, rack }) => {
       const named = [
@@ -54,7 +55,7 @@ export const rackChecks: readonly RackCheck[] = [
         ['cluster.podSubnet', cluster.podSubnet],
         ['cluster.serviceSubnet', cluster.serviceSubnet],
       ] as const;
-      const hint = 'Choose subnets apart from each other and from every network of the machines.';
+      const hint = 'Choose subnets that overlap neither each other nor any network of the machines.';
       for (const [index, [path, text]] of named.entries())
         for (const [other, otherText] of named.slice(0, index))
           if (overlap(text, otherText)) return fail(`${path} ${text} overlaps ${other} ${otherText}.`, hint);
@@ -66,117 +67,117 @@ export const rackChecks: readonly RackCheck[] = [
           for (const [path, text] of named.slice(1))
             if (talos?.mode === 'maintenance' && overlap(text, cidr) && !cidr.startsWith('127.'))
               return fail(`${cidr} on ${link} of ${talos.address} is in ${path} ${text}.`, hint);
-      return pass(`${named.map(([, text]) => text).join(', ')} are apart.`);
+      return pass(`${named.map(([, text]) => text).join(', ')} do not overlap.`);
     },
   },
   {
     id: 'vip',
-    title: 'the shared address is free and in the subnet',
+    title: 'the VIP is unused and in the subnet',
     judge: ({ spec, rack, probes: { vip } }) => {
       const { vip: address, subnet } = spec.network;
       const range = parseIpv4Subnet(subnet);
       const value = parseIpv4(address);
       if (range === undefined || value === undefined || !isHostOf(range, value))
-        return fail(`${address} is no host of ${subnet}.`, 'Choose a free address of network.subnet.');
+        return fail(`${address} is not a host address of ${subnet}.`, 'Choose an unused address in network.subnet.');
       const found = spec.machines.flatMap((entry) => {
         const resolution = resolveMachine(entry, spec, rack);
         return resolution.kind === 'found' ? [resolution.machine] : [];
       });
-      const hint = `Find out who it is (its MAC address is in the table of a switch), or choose another network.vip.`;
+      const hint = 'Identify the other host (look up its MAC address on the switch), or choose another network.vip.';
       if (vip === undefined || vip.kind === 'unasked')
-        return unknown(`Who has ${address} was not asked: ${vip?.why ?? 'not yet'}.`, hint);
+        return unknown(`${address} was not probed: ${vip?.why ?? 'not yet'}.`, hint);
       if (vip.kind === 'ourselves') return fail(`${address} is an address of this computer.`, hint);
-      if (vip.kind === 'nobody') return pass(`Nobody answers for ${address}.`);
+      if (vip.kind === 'nobody') return pass(`${address} is not in use.`);
       const owner = found.find(({ macs }) => macs.includes(vip.mac));
-      if (owner?.talos?.mode === 'configured') return pass(`${address} is with a control plane of this cluster.`);
-      return fail(`${vip.mac} answers for ${address}.`, hint);
+      if (owner?.talos?.mode === 'configured') return pass(`${address} is held by a control plane of this cluster.`);
+      return fail(`${address} is in use by ${vip.mac}.`, hint);
     },
   },
   ownClockCheck,
   {
     id: 'gateway',
-    title: 'the router answers',
+    title: 'the gateway is reachable',
     judge: ({ spec: { network }, probes: { gateway } }) => {
       if (network.gateway === undefined)
-        return unknown('The rack file names no gateway.', 'See the check default-route.');
+        return unknown('The rack file names no gateway.', 'See the default-route check.');
       if (gateway === undefined || gateway.kind === 'unasked')
-        return unknown(`${network.gateway} was not asked: ${gateway?.why ?? 'not yet'}.`, 'Try it from this network.');
+        return unknown(
+          `${network.gateway} was not probed: ${gateway?.why ?? 'not yet'}.`,
+          'Test it from a host on that network.',
+        );
       if (gateway.kind === 'ourselves') return pass(`${network.gateway} is this computer.`);
-      if (gateway.kind === 'somebody') return pass(`${network.gateway} answers (${gateway.mac}).`);
-      return fail(
-        `Nobody answers for the gateway ${network.gateway}.`,
-        'Correct network.gateway, or look at the router.',
-      );
+      if (gateway.kind === 'somebody') return pass(`${network.gateway} is reachable (${gateway.mac}).`);
+      return fail(`The gateway ${network.gateway} is unreachable.`, 'Correct network.gateway, or check the router.');
     },
   },
   {
     id: 'default-route',
-    title: 'what machines need outside of their subnet has a way',
+    title: 'there is a route to everything that machines need outside their subnet',
     judge: ({ spec: { network, machines } }) => {
       const range = parseIpv4Subnet(network.subnet);
-      if (network.gateway !== undefined) return pass(`The way out is ${network.gateway}.`);
+      if (network.gateway !== undefined) return pass(`The default gateway is ${network.gateway}.`);
       const outside = [...network.nameservers, ...network.timeServers].filter((place) => {
         const value = parseIpv4(place);
         return range !== undefined && value !== undefined && !subnetContains(range, value);
       });
       if (machines.some((machine) => machine.network?.dhcp === true))
-        return unknown('No gateway is named, and DHCP may tell one.', 'Make sure that the DHCP server gives a router.');
+        return unknown('No gateway is set; DHCP may provide one.', 'Make sure that the DHCP server provides a router.');
       if (outside.length > 0)
-        return fail(`There is no way to ${outside.join(', ')}: no gateway is named.`, 'Name network.gateway.');
+        return fail(`There is no route to ${outside.join(', ')}: no gateway is set.`, 'Set network.gateway.');
       return unknown(
-        'No gateway is named: images and time have to come from inside of the subnet.',
-        'Name network.gateway, or mirrors of the registries inside of the subnet.',
+        'No gateway is set: images and time must come from inside the subnet.',
+        'Set network.gateway, or configure registry mirrors inside the subnet.',
       );
     },
   },
   {
     id: 'dns',
-    title: 'the name servers answer, and do not know what nobody has',
+    title: 'the DNS servers respond and have no wildcard record',
     judge: ({ spec: { network }, probes: { dns } }) => {
       if (dns !== undefined && parseIpv4(dns.name) !== undefined)
-        return pass(`No name is needed: machines fetch images from ${dns.name}.`);
+        return pass(`DNS is not needed: machines pull images from ${dns.name}.`);
       if (network.nameservers.length === 0 || dns === undefined)
         return unknown(
-          network.nameservers.length === 0 ? 'The rack file names no name server.' : 'The name servers were not asked.',
-          'Name network.nameservers, or make sure that DHCP gives some.',
+          network.nameservers.length === 0 ? 'The rack file names no DNS server.' : 'The DNS servers were not queried.',
+          'Set network.nameservers, or make sure that DHCP provides them.',
         );
       const said = network.nameservers.map((server) => [server, dns.answers.get(server)] as const);
       for (const [server, answer] of said) {
-        if (answer === undefined) return unknown(`${server} was not asked.`, 'Run this again.');
+        if (answer === undefined) return unknown(`${server} was not queried.`, 'Run the command again.');
         if (answer.kind === 'silent')
-          return fail(`The name server ${server} does not answer.`, 'Correct network.nameservers, or start it.');
+          return fail(`The DNS server ${server} is unreachable.`, 'Correct network.nameservers, or start the server.');
         if (answer.kind === 'wildcard')
           return fail(
-            `${server} knows an address, ${answer.address}, for names that nobody has.`,
-            'Take the wildcard record out of the search domain.',
+            `${server} resolves nonexistent names to ${answer.address}.`,
+            'Remove the wildcard record from the search domain.',
           );
         if (answer.kind === 'knows-not')
-          return fail(`${server} does not know ${dns.name}.`, 'Give it a forwarder, or name a mirror of the registry.');
+          return fail(`${server} cannot resolve ${dns.name}.`, 'Give it a forwarder, or configure a registry mirror.');
       }
-      return pass(`${network.nameservers.join(', ')} know ${dns.name}.`);
+      return pass(`${dns.name} is resolved by ${network.nameservers.join(', ')}.`);
     },
   },
   {
     id: 'installer-image',
-    title: 'the registry has the image that installs Talos',
+    title: 'the registry has the Talos installer image',
     judge: ({ probes: { image } }) => {
       const hint =
-        'Correct talos in the rack file, mirror the image, or make sure that the machines reach the registry.';
-      if (image === undefined) return unknown('The registry was not asked.', hint);
+        'Correct the talos section of the rack file, mirror the image, or make sure that the machines can reach the registry.';
+      if (image === undefined) return unknown('The registry was not queried.', hint);
       const { reference, answer } = image;
       if (answer.kind === 'missing') return fail(`The registry does not have ${reference}: ${answer.says}.`, hint);
       if (answer.kind === 'unasked')
-        return unknown(`${reference} cannot be asked for from this computer: ${answer.why}.`, hint);
-      return pass(`${reference} is there${answer.digest === undefined ? '' : ` as ${answer.digest}`}.`);
+        return unknown(`${reference} cannot be checked from this computer: ${answer.why}.`, hint);
+      return pass(`${reference} exists${answer.digest === undefined ? '' : ` with the digest ${answer.digest}`}.`);
     },
   },
   {
     id: 'network-between',
-    title: 'machines are in one network',
+    title: 'the machines are on one network',
     judge: ({ spec, rack, probes: { roundTrips } }: RackSubject) => {
       if (spec.machines.length === 1) return pass('There is one machine.');
       const range = parseIpv4Subnet(spec.network.subnet);
-      // One that will have its address in a VLAN of its port may boot in another network.
+      // A machine whose address will be on a VLAN may boot in another network.
       const outside = spec.machines.flatMap((entry) => {
         const resolution = resolveMachine(entry, spec, rack);
         const address = resolution.kind === 'found' ? resolution.machine.talos?.address : undefined;
@@ -184,15 +185,15 @@ export const rackChecks: readonly RackCheck[] = [
         const isElsewhere = range !== undefined && value !== undefined && !subnetContains(range, value);
         return isElsewhere && entry.network?.vlan === undefined ? [`${entry.name} at ${address}`] : [];
       });
-      const hint = 'Look at the switches and cables between them.';
+      const hint = 'Check the switches and cables between them.';
       if (outside.length > 0)
         return fail(
-          `${outside.join(', ')}: outside of ${spec.network.subnet}, where the addresses of all will be.`,
-          'Look at the VLAN of their switch ports, or correct network.subnet.',
+          `${outside.join(', ')}: outside ${spec.network.subnet}, where all machines will have their addresses.`,
+          'Check the VLAN of their switch ports, or correct network.subnet.',
         );
       const longest = Math.max(0, ...(roundTrips?.values() ?? []));
       return unknown(
-        `${roundTrips === undefined || roundTrips.size === 0 ? 'No machine was timed' : `All that were timed answer this computer within ${Math.ceil(longest)} ms`}; how they reach each other shows only once they run.`,
+        `${roundTrips === undefined || roundTrips.size === 0 ? 'No round-trip time was measured' : `All measured machines respond to this computer within ${Math.ceil(longest)} ms`}; connectivity between them can only be verified once they run.`,
         hint,
       );
     },

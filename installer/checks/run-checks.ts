@@ -13,17 +13,17 @@ export interface CheckInput {
   readonly rack: Rack;
   readonly probes: Probes;
   readonly overrides: readonly Override[];
-  /** Milliseconds since 1970 on this computer. */
+  /** This computer's time, in milliseconds since 1970. */
   readonly now: number;
 }
 
-/** All checks of the rack as a whole. Pure. */
+/** Evaluates the preflight checks of the whole rack. Pure. */
 export const checkRack = ({ spec, rack, probes, overrides }: CheckInput): readonly CheckResult[] =>
   rackChecks.map(({ id, judge }) =>
     withOverride({ check: id, ...judge({ spec, rack, probes: probes.rack }) }, overrides),
   );
 
-/** All checks of one machine that is to be written. Pure. */
+/** Evaluates the preflight checks of one machine. Pure. */
 export function checkMachine(name: string, { spec, rack, probes, overrides, now }: CheckInput): readonly CheckResult[] {
   const entry = spec.machines.find((one) => one.name === name);
   if (entry === undefined) return [];
@@ -46,7 +46,7 @@ export function checkMachine(name: string, { spec, rack, probes, overrides, now 
   );
 }
 
-/** What stands in the way, each with its id: `cpu: It has 1 cores; …`. */
+/** Describes the blocking results, each with its check id: `cpu: It has 1 core; …`. */
 export const obstaclesIn = (results: readonly CheckResult[]): readonly string[] =>
   results.filter(isBlocking).map(({ check, says }) => `${check}: ${says}`);
 

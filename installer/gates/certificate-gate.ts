@@ -9,17 +9,19 @@ const fingerprintChanged = defineFault<{ name: string; shown: string | undefined
     kind: 'operator',
     exitCode: 3,
     title: ({ name, shown, now }) =>
-      `${name} showed ${shown === undefined ? 'no certificate' : `the certificate ${shown}`} when the plan was made, and shows ${now} now`,
-    state: ({ name }) => `Its config, which holds the keys of the cluster, was not sent to ${name}.`,
+      `${name} presented ${shown === undefined ? 'no certificate' : `the certificate ${shown}`} when the plan was made, and now presents ${now}`,
+    state: ({ name }) => `The machine config, which contains the cluster secrets, was not sent to ${name}.`,
     remedy: ({ name }) =>
-      `It takes a new one after a reboot, with each new address, and whenever its clock is set. Compare it with the one on the console of ${name}, and run the same command again: the new plan shows it.`,
+      `Talos generates a new certificate on each reboot, address change and clock change. Compare it with the one on the console of ${name}, then run the same command again: the new plan shows it.`,
   },
 );
 
-/** Only the machine whose certificate was in the plan is sent a config: it holds the keys of the cluster. */
+/**
+ * Requires the machine to present the certificate shown in the plan, because its config contains the cluster secrets.
+ */
 export const certificateGate = (name: string, { certificates }: PlannedFacts): Gate<TalosObservation> => ({
   id: 'certificate',
-  title: 'the machine shows the certificate that this plan shows',
+  title: 'the machine presents the certificate shown in this plan',
   check: async ({ fingerprint: now = 'none' }) => {
     const shown = certificates.get(name);
     return now === shown ? pass : stop(fingerprintChanged({ name, shown, now }));

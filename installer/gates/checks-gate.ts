@@ -6,31 +6,35 @@ import { probeMachine } from '../checks/probes/probe-rack.ts';
 import { checkMachine, obstaclesIn } from '../checks/run-checks.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
-/** All checks of a machine, once more right before its disk is written. What they say is in docs/checks.md. */
+/** Repeats a machine's preflight checks right before its disk is written. They are described in docs/checks.md. */
 export const checksGate = (
   name: string,
   { checks, overrides }: PlannedFacts,
   { options, watch, ports }: Pick<OpenRack, 'options' | 'watch' | 'ports'>,
 ): Gate => {
   const planned = new Map(checks.filter(({ machine }) => machine === name).map((row) => [row.check, row]));
-  // An override is for what was seen to fail. One whose install had begun was not looked at when the plan was made.
+  // An override applies only to a check that failed in the plan. A machine whose install had already started has no
+  // results in the plan.
   const allowed = overrides.filter(({ check }) => planned.size === 0 || planned.get(check)?.status === 'fail');
   return {
     id: 'checks',
-    title: 'the checks of the machine pass',
+    title: "the machine's preflight checks pass",
     async check(_found, signal) {
       const { spec } = options.rackFile;
       const rack = watch.rack();
       const probes = await probeMachine(name, { spec, rack, ports, signal });
       const now = checkMachine(name, {
-        ...{ spec, rack, overrides: allowed, now: ports.clock.now().getTime() },
+        spec,
+        rack,
+        overrides: allowed,
+        now: ports.clock.now().getTime(),
         probes: { rack: {}, machines: new Map([[name, probes]]) },
       });
       const failed = obstaclesIn(now);
       if (failed.length > 0) return stop(machineUnfit({ name, failed }));
       const unsettled = now.find(({ status }) => status === 'pending');
       if (unsettled !== undefined) return wait(`${unsettled.check}: ${unsettled.says}`);
-      // What was in the plan is in the journal already.
+      // Overrides that were in the plan are already in the journal.
       const overridden = now.flatMap(({ check, says, override }): Overridden[] =>
         override === undefined || planned.get(check)?.says === says ? [] : [{ check, says, reason: override }],
       );

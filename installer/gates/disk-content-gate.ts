@@ -12,19 +12,19 @@ const contentChanged = defineFault<{ name: string; disk: string; shown: string; 
     kind: 'operator',
     exitCode: 3,
     title: ({ name, disk, shown, now }) =>
-      `${disk} of ${name} held ${shown} when the plan was made, and holds ${now} now`,
-    state: ({ name }) => `Nothing was written on ${name}. Other machines go on.`,
-    remedy: () => 'Look who has written there, and run the same command again: the new plan shows what is on it.',
+      `${disk} on ${name} contained ${shown} when the plan was made, and now contains ${now}`,
+    state: ({ name }) => `Nothing was written on ${name}. The other machines continue.`,
+    remedy: () => 'Find out what wrote to the disk, then run the same command again: the new plan shows its contents.',
   },
 );
 
 /**
- * What has come onto the disk since the plan was made was in no question. One that an earlier run has begun to write is in no
- * plan, and is not compared.
+ * Stops if the disk's contents changed after the plan was made, because the operator has not approved wiping them. A
+ * disk that an earlier run started to write is not in the plan and is not compared.
  */
 export const diskContentGate = ({ name, disk }: MachineSpec, { contents }: PlannedFacts): Gate<TalosObservation> => ({
   id: 'disk-content',
-  title: 'its disk holds what this plan shows',
+  title: 'the disk contains what this plan shows',
   check: async ({ disks }) => {
     const choice = resolveDisk(disk, disks);
     const shown = contents.get(name);

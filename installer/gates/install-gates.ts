@@ -7,7 +7,7 @@ import { checksGate } from './checks-gate.ts';
 import { diskContentGate } from './disk-content-gate.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
-/** What has to hold when the disk of a machine is written, in the order in which it is asked: what costs least comes first. */
+/** The gates that must pass before a machine's disk is written, cheapest first. */
 export const installGates = (
   entry: MachineSpec,
   planned: PlannedFacts,

@@ -11,14 +11,14 @@ function ask(isSynchronized: boolean | undefined, planned: Partial<PlannedFacts>
 }
 
 describe('ownClockGate', () => {
-  it('stops by a clock that nobody sets, and by no other', async () => {
+  it('stops only for an unsynchronized clock', async () => {
     expect(await ask(false)).toMatchObject({ kind: 'stop', fault: { code: 'installer/own-clock-wrong', exitCode: 3 } });
     expect([await ask(true), await ask(undefined)]).toEqual([{ kind: 'pass' }, { kind: 'pass' }]);
   });
 
-  it('lets an operator pass who says why, and has that kept once', async () => {
+  it('passes with an override, and records it once', async () => {
     const overrides = [{ check: 'own-clock', reason: 'lab' }];
-    const says = expect.stringContaining('not synchronised') as string;
+    const says = expect.stringContaining('not synchronized') as string;
     expect(await ask(false, { overrides })).toEqual({
       kind: 'pass',
       overridden: [{ check: 'own-clock', says, reason: 'lab' }],

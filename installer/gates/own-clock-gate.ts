@@ -8,15 +8,15 @@ import type { PlannedFacts } from './planned-facts.ts';
 const ownClockWrong = defineFault<{ says: string; hint: string }>('installer/own-clock-wrong', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ says }) => `Keys and etcd are not begun by a wrong clock: ${says}`,
-  state: () =>
-    'Keys that are minted now would not be good, or would end too early, on machines whose clocks are right.',
-  remedy: ({ hint }) => `${hint} Then run the same command again; or give --override own-clock=REASON.`,
+  title: ({ says }) => `Cannot generate secrets or bootstrap etcd with a wrong clock: ${says}`,
+  state: () => 'Certificates generated now would be invalid, or would expire early, on machines with a correct clock.',
+  remedy: ({ hint }) => `${hint} Then run the same command again, or use --override own-clock=REASON.`,
 });
 
 /**
- * The clock of this computer is not known to be wrong. For what begins the life of a cluster, and takes the time from this computer
- * or from a machine that was set by it; also in a run that has nothing to write any more and so checks nothing else.
+ * Requires that this computer's clock is not known to be wrong. It guards the steps that create a cluster and take
+ * their time from this computer, or from a machine that it has set. It also runs when no disk is left to write and the
+ * other preflight checks are skipped.
  */
 export const ownClockGate = (spec: RackSpec, ports: OwnClockProbe, { checks, overrides }: PlannedFacts): Gate => ({
   id: ownClockCheck.id,
@@ -27,7 +27,7 @@ export const ownClockGate = (spec: RackSpec, ports: OwnClockProbe, { checks, ove
     if (status !== 'fail') return pass;
     const reason = overrides.find(({ check }) => check === ownClockCheck.id)?.reason;
     if (reason === undefined) return stop(ownClockWrong({ says, hint }));
-    // What was in the plan is in the journal already.
+    // Overrides that were in the plan are already in the journal.
     const isKept = checks.some(({ check, override }) => check === ownClockCheck.id && override !== undefined);
     return isKept ? pass : { kind: 'pass', overridden: [{ check: ownClockCheck.id, says, reason }] };
   },

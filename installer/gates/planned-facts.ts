@@ -1,17 +1,17 @@
 import type { CheckResult } from '../../core/plan/check-result.ts';
 import type { Override } from '../checks/override.ts';
 
-/** What was seen when the plan was made, and so what the operator has agreed to. Gates compare it with what is there now. */
+/** The facts at planning time, which the operator has approved. Gates compare them with the current state. */
 export interface PlannedFacts {
   readonly checks: readonly CheckResult[];
   readonly overrides: readonly Override[];
-  /** By machine: the fingerprint of the certificate that it showed. */
+  /** The certificate fingerprint of each machine, by name. */
   readonly certificates: ReadonlyMap<string, string>;
-  /** By machine whose disk the plan writes: what was on it. */
+  /** The contents of each disk that the plan writes, by machine name. */
   readonly contents: ReadonlyMap<string, string>;
 }
 
-/** Nobody has seen anything yet, and nothing may be written. */
+/** The facts before any plan exists. They allow no write. */
 export const nothingPlanned: PlannedFacts = {
   checks: [],
   overrides: [],

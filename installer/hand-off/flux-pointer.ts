@@ -5,12 +5,13 @@ import { minutes } from '../../core/values/millis.ts';
 export const sourceChanged = defineFault<{ wanted: string; object: string }>('installer/flux-source-changed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ wanted, object }) => `${object} in the cluster does not point at ${wanted} as the rack file says`,
-  state: () => 'Flux was handed the cluster before, and goes on as it is; nothing was changed.',
-  remedy: () => 'Change it where Flux gets it from, or put the old value back into flux.source of the rack file.',
+  title: ({ wanted, object }) => `${object} in the cluster does not point at ${wanted}, which the rack file specifies`,
+  state: () => 'The cluster was already handed off to Flux, which keeps running. Nothing was changed.',
+  remedy: () =>
+    'Change the source in the repository that Flux reconciles, or restore the previous flux.source in the rack file.',
 });
 
-/** What Flux follows, and what applies it. */
+/** The Flux source and the Kustomization that applies it. */
 export interface FluxPointer {
   readonly source: KubeObject;
   readonly kustomization: KubeObject;
@@ -18,7 +19,10 @@ export interface FluxPointer {
 
 const mark = 'rackwright.dev/provisional';
 
-/** The Kustomization from the day on which we serve its source until it was moved: ours to point elsewhere, and it removes nothing. */
+/**
+ * Marks the Kustomization as provisional, from when Rackwright serves its source until it is moved to a permanent one.
+ * Rackwright may repoint it, and it does not prune.
+ */
 export const provisional = (kustomization: KubeObject): KubeObject => ({
   ...kustomization,
   metadata: { ...kustomization.metadata, annotations: { [mark]: 'true' } },
@@ -29,14 +33,14 @@ export const isProvisional = (there: KubeObject | undefined): boolean => there?.
 
 export const urlOf = (source: KubeObject): string => digText(source, 'spec', 'url') ?? '';
 
-/** What the cluster has under the name of an object. */
+/** Reads the live object with the same kind, name and namespace. */
 export const readAs = ({ apiVersion, kind, metadata }: KubeObject, client: KubeClient, signal: AbortSignal) =>
   client.get(apiVersion, kind, metadata.name, metadata.namespace, signal);
 
-/** It is one step of the journal, whoever serves the source. */
+/** The common fields of the hand-off step, which has one id in the journal whatever serves the source. */
 export const handOffStep = (source: KubeObject) => ({
   id: 'flux/hand-off',
-  title: `Flux follows ${urlOf(source)}`,
+  title: `Hand off to Flux with the source ${urlOf(source)}`,
   after: ['flux/controllers'],
   timeout: minutes(15),
 });

@@ -18,16 +18,16 @@ import { handOffToCozystack } from './hand-off-to-cozystack.ts';
 export interface HandOffSite {
   readonly spec: RackSpec;
   readonly kube: UseKube;
-  /** What `flux.manifest` names, arranged for this cluster. */
+  /** The objects of `flux.manifest`, adapted to this cluster. */
   readonly manifest: readonly KubeObject[];
-  /** Names this run. */
+  /** The id of this run. */
   readonly run: string;
-  /** Whether volumes can be had. Until then what needs them is left to Flux, and not waited for. */
+  /** Whether volumes can be provisioned. Until then, layers that need them are left to Flux and not waited for. */
   readonly hasVolumes?: boolean;
   readonly after: readonly string[];
 }
 
-/** From a cluster in which nothing runs to its platform. */
+/** The steps that take an empty cluster to a running platform. */
 export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, after }: HandOffSite): Plan {
   const nodesReady = (step: string) => checkNodesReady({ kube, spec, after: [step] });
   if (isCozystack(spec)) return [...handOffToCozystack(spec, manifest, kube, after), nodesReady('cozystack/releases')];

@@ -16,13 +16,16 @@ import { oneFluxGate } from './one-flux-gate.ts';
 
 const releaseStalled = defineFault<{ says: string }>('installer/cozystack-stalled', {
   kind: 'operator',
-  title: ({ says }) => `Cozystack has given up: ${says}`,
-  state: () => 'The cluster runs; releases that do not need this one go on.',
+  title: ({ says }) => `A Cozystack release has stalled: ${says}`,
+  state: () => 'The cluster is running. Releases that do not depend on this one continue.',
   remedy: () =>
-    'Mend it, as a rule by `kubectl edit package cozystack.cozystack-platform`, and run the same command again.',
+    'Fix it, usually with `kubectl edit package cozystack.cozystack-platform`, then run the same command again.',
 });
 
-/** Cozystack's own installer, which brings a Flux of its own, told what the rack is, and all of its releases ready. */
+/**
+ * Runs the Cozystack installer, which includes its own Flux, configures it for the rack, and waits for all of its
+ * releases.
+ */
 export function handOffToCozystack(
   spec: RackSpec,
   manifest: readonly KubeObject[],
@@ -32,13 +35,13 @@ export function handOffToCozystack(
   const { first, rest } = orderForApply(manifest);
   const wish = cozystackPackage(spec);
   const { apiVersion, kind } = wish;
-  // The operator has no probe: it is at work once it has made this.
+  // The Cozystack operator has no readiness probe. It is working once it has created this object.
   const offered = { ...referenceTo(wish), kind: 'PackageSource' };
   return [
     {
       ...applyObjects({
         id: 'cozystack/installer',
-        title: 'Run the installer of Cozystack',
+        title: 'Install the Cozystack operator',
         after,
         kube,
         objects: [...first, ...rest],
@@ -48,7 +51,7 @@ export function handOffToCozystack(
     },
     applyObjects({
       id: 'cozystack/package',
-      title: 'Tell Cozystack what to install',
+      title: 'Apply the Cozystack platform Package',
       after: ['cozystack/installer'],
       kube,
       objects: [wish],
@@ -57,9 +60,9 @@ export function handOffToCozystack(
     }),
     {
       id: 'cozystack/releases',
-      title: 'All releases of Cozystack are ready',
+      title: 'Wait for all Cozystack releases to be ready',
       after: ['cozystack/package'],
-      // Twenty to thirty minutes are usual.
+      // This usually takes 20 to 30 minutes.
       timeout: minutes(60),
       async check(_past, signal) {
         const all = await kube((client) => readPlatform(spec, client, signal));

@@ -6,15 +6,18 @@ const otherFlux = defineFault<{ namespace: string }>('installer/other-flux', {
   kind: 'operator',
   exitCode: 3,
   title: ({ namespace }) =>
-    `The cluster was handed to the Flux in ${namespace}, and two would fight over its network and storage`,
+    `Another Flux in namespace ${namespace} already manages the cluster, and two would conflict over its network and storage`,
   state: () => 'Nothing was applied.',
-  remedy: () => 'Put the old platform.profile back: a cluster changes neither to nor from cozystack.',
+  remedy: () => 'Restore the previous platform.profile: a cluster cannot be switched to or from cozystack.',
 });
 
-/** Ours lives in flux-system, that of Cozystack in cozy-fluxcd: the namespace of the other must not be there. */
+/**
+ * Requires that the other Flux's namespace does not exist. Rackwright installs Flux in flux-system, and Cozystack in
+ * cozy-fluxcd.
+ */
 export const oneFluxGate = (namespace: 'flux-system' | 'cozy-fluxcd', kube: UseKube): Gate => ({
   id: 'one-flux',
-  title: 'No other Flux has the cluster',
+  title: 'No other Flux manages the cluster',
   isFinal: true,
   async check(_found, signal) {
     const other = await kube((client) => client.get('v1', 'Namespace', namespace, undefined, signal));

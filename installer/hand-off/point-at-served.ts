@@ -13,13 +13,14 @@ import {
 
 export interface Served {
   readonly digest: string;
-  /** Names this run: Flux is told by it that a source which it has long found silent is worth another try. */
+  /** The id of this run. It triggers a reconciliation of a source that has been unreachable for a long time. */
   readonly run: string;
 }
 
 /**
- * Flux has applied what this run serves. It follows the digest, so that whoever has this address later cannot give it anything
- * else. A cluster that was moved to another source is never taken back.
+ * Points Flux at the artifact that this run serves, and waits until it is applied. The source is pinned by digest, so a
+ * later holder of this address cannot serve anything else. A cluster that was moved to another source is never moved
+ * back.
  */
 export function pointAtServed({ source, kustomization }: FluxPointer, { digest, run }: Served, kube: UseKube): Step {
   let isApplied = false;
@@ -38,12 +39,12 @@ export function pointAtServed({ source, kustomization }: FluxPointer, { digest, 
         ];
         if (applying !== undefined && !isProvisional(applying))
           throw sourceChanged({ wanted: urlOf(source), object: nameOf(applying) });
-        if (fetching === undefined || applying === undefined) return todo('to be pointed there');
-        // Between two runs the source is not ready, and has what it fetched all the same.
+        if (fetching === undefined || applying === undefined) return todo('source not configured yet');
+        // Between runs the source is not ready, but it keeps the artifact that it fetched.
         const behind = [fetching, applying].find((one) => revisionOf(one) !== digest);
         const is = readiness(behind ?? applying);
         if (behind === undefined && is.kind === 'ready') return done;
-        if (!isApplied) return todo('to be given the platform as it is now');
+        if (!isApplied) return todo('the current platform is not applied yet');
         return blocked(is.kind === 'ready' ? `${digest} is not applied yet` : is.reason);
       }),
     apply: (_found, signal) =>

@@ -20,13 +20,13 @@ import {
   urlOf,
 } from './flux-pointer.ts';
 
-/** `move`: away from a source that we served. `settle`: the end of that. */
+/** `move` switches away from a source that Rackwright served. `settle` completes that move. */
 type Effect = 'point' | 'move' | 'settle';
 
 /**
- * Flux follows its source and has applied a revision of it. Until that was seen once, every run points it anew, so that a
- * corrected address counts; afterwards where it points is not ours to change. From a source that we served it is moved, and
- * may remove nothing before the new one was seen to hold all of `layerIds`.
+ * Points Flux at its source and waits until it has applied a revision. Until that is confirmed once, every run applies
+ * the source again, so a corrected URL takes effect; afterwards Rackwright no longer changes it. When moving from a
+ * source that Rackwright served, pruning stays off until the new source is seen to contain all of `layerIds`.
  */
 export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kube: UseKube): Step {
   const { source, kustomization } = pointer;
@@ -36,8 +36,8 @@ export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kub
     check: (past, signal) =>
       kube(async (client) => {
         const isMoving = isProvisional(await readAs(kustomization, client, signal));
-        if (isMoving && !isApplied) return todo<Effect>('to be moved there', { found: 'move' });
-        if (!past.confirmed && !isApplied) return todo<Effect>('to be pointed there', { found: 'point' });
+        if (isMoving && !isApplied) return todo<Effect>('still uses the temporary source', { found: 'move' });
+        if (!past.confirmed && !isApplied) return todo<Effect>('source not configured yet', { found: 'point' });
         const applied = await readApplied(
           isMoving ? { source, kustomization: provisional(kustomization) } : pointer,
           client,
@@ -50,9 +50,9 @@ export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kub
           (id) => !held.includes(`flux-system_${id}_kustomize.toolkit.fluxcd.io_Kustomization`),
         );
         return lacking === undefined
-          ? todo<Effect>('to be left to it', { found: 'settle' })
+          ? todo<Effect>('pruning not enabled yet', { found: 'settle' })
           : blocked(
-              `${urlOf(source)} lacks ${lacking} of the platform: see \`rackwright platform render\` and \`push\``,
+              `${urlOf(source)} lacks the platform layer ${lacking}: see \`rackwright platform render\` and \`push\``,
             );
       }),
     apply: (effect, signal) =>
@@ -68,7 +68,9 @@ export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kub
   });
 }
 
-/** The Kustomization once it has applied what the source has now, and until then what is waited for. */
+/**
+ * Returns the Kustomization once it has applied the source's current revision, and until then the reason for waiting.
+ */
 async function readApplied(
   { source, kustomization }: FluxPointer,
   client: KubeClient,
@@ -76,7 +78,7 @@ async function readApplied(
 ): Promise<KubeObject | string> {
   const readReady = async (wanted: KubeObject) => {
     const object = await readAs(wanted, client, signal);
-    if (object === undefined) return `${nameOf(wanted)} is not there`;
+    if (object === undefined) return `${nameOf(wanted)} does not exist`;
     if (!covers(object['spec'], wanted['spec'])) throw sourceChanged({ wanted: urlOf(source), object: nameOf(object) });
     const is = readiness(object);
     if (is.kind === 'stalled') throw fluxStalled({ reason: is.reason });
@@ -86,13 +88,13 @@ async function readApplied(
   if (typeof fetching === 'string') return fetching;
   const applying = await readReady(kustomization);
   if (typeof applying === 'string') return applying;
-  // Ready may still be said of the revision before this one, or of the source before this one.
+  // The Ready condition may still refer to the previous revision or source.
   const fetched = revisionOf(fetching);
   if (fetched !== undefined && fetched === revisionOf(applying)) return applying;
   return `${nameOf(kustomization)}: ${fetched ?? 'a revision'} of its source is not applied yet`;
 }
 
-/** Whether everything wished stands in what is there; more may. */
+/** Whether `wished` is a subset of `there`. */
 function covers(there: unknown, wished: unknown): boolean {
   if (typeof wished !== 'object' || wished === null) return there === wished;
   if (typeof there !== 'object' || there === null) return false;

@@ -6,7 +6,7 @@ import { installPlatform } from '../steps/install-platform.ts';
 const { signal } = new AbortController();
 const layerFor = (nodes: number) => platformLayers(rackWith({}, nodes)).find(({ id }) => id === 'linstor-config')!;
 
-/** What `manager` has applied for a single machine, and the step of a rack that has three by now. */
+/** The objects that `manager` applied for one machine, and the step for the same rack with three. */
 function grown(manager = 'rackwright', confirmed = true) {
   const status = { conditions: [{ type: 'Available', status: 'True' }] };
   const kept = (one: KubeObject) => ({ ...one, metadata: { ...one.metadata, managedFields: [{ manager }] }, status });
@@ -32,27 +32,27 @@ function grown(manager = 'rackwright', confirmed = true) {
   return { up, there, applied, copies, read: () => readLayer(layerFor(3), client, { isFollowed: false }) };
 }
 
-describe('a rack without a source that has grown', () => {
-  it('is not ready while new volumes get a single copy, and `up` mends nothing but that', async () => {
+describe('a rack without a Flux source that has grown', () => {
+  it('is not ready while new volumes get one replica, and `up` fixes only that', async () => {
     const { up, read, applied, copies } = grown();
     expect(await read()).toMatchObject({ reason: expect.stringMatching(/^StorageClass replicated .*up`$/) as string });
     expect([await up(), copies(), applied]).toEqual(['done', '3', ['StorageClass replicated']]);
     expect(await read()).toEqual({ kind: 'ready' });
   });
 
-  it('gets a class that it lacks: of a new pool, or after a run that was killed in between', async () => {
+  it('gets a missing StorageClass, for a new pool or after an interrupted run', async () => {
     const { up, there, copies } = grown();
     there.delete('StorageClass replicated');
     expect([await up(), copies()]).toEqual(['done', '3']);
   });
 
-  it('gets the whole layer where the first run did not see it ready', async () => {
+  it('gets the whole layer if the first run did not see it ready', async () => {
     const { up, applied, copies } = grown('rackwright', false);
     expect([await up(), copies()]).toEqual(['done', '3']);
     expect(applied).toContain('LinstorCluster linstorcluster');
   });
 
-  it('keeps a class that somebody else has made', async () => {
+  it('keeps a StorageClass that another manager created', async () => {
     const { up, applied } = grown('kubectl');
     expect([await up(), applied]).toEqual(['done', []]);
   });

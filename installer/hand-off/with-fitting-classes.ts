@@ -3,8 +3,9 @@ import { defineStep, type Step, todo } from '../../core/plan/step.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 
 /**
- * The step that applies these objects once, and their StorageClasses anew when machines or pools have changed: without a source
- * nobody else does, and `replicated` would keep the single copy of the first machine. Volumes keep what they were made with.
+ * Extends a step that applies these objects once, so that it recreates their StorageClasses when machines or pools
+ * change. Without a Flux source nothing else would, and `replicated` would keep the single replica of a one-machine
+ * rack. Existing volumes keep their parameters.
  */
 export function withFittingClasses(step: Step, objects: readonly KubeObject[], kube: UseKube): Step {
   if (objects.every(({ kind }) => kind !== 'StorageClass')) return step;
@@ -14,7 +15,7 @@ export function withFittingClasses(step: Step, objects: readonly KubeObject[], k
       const found = await kube((client) => findStaleClasses(objects, client, signal));
       const stale = found.filter(({ isThere }) => isThere || past.confirmed);
       if (stale.length > 0)
-        return todo(`${stale.map(({ wanted }) => nameOf(wanted)).join(', ')} to be made anew`, { found: stale });
+        return todo(`to be recreated: ${stale.map(({ wanted }) => nameOf(wanted)).join(', ')}`, { found: stale });
       const verdict = await step.check(past, signal);
       return verdict.kind === 'todo' ? { ...verdict, found: [] } : verdict;
     },
@@ -22,7 +23,7 @@ export function withFittingClasses(step: Step, objects: readonly KubeObject[], k
       if (stale.length === 0) return step.apply?.(stale, signal);
       await kube(async (client) => {
         for (const { wanted } of stale) {
-          // Its parameters cannot change.
+          // StorageClass parameters are immutable.
           await client.delete(wanted.apiVersion, wanted.kind, wanted.metadata.name, undefined, signal);
           await client.apply(wanted, signal);
         }

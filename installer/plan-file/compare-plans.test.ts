@@ -26,7 +26,7 @@ async function keep(): Promise<Pick<PlanFile, 'facts' | 'plan'>> {
 }
 
 describe('comparePlans', () => {
-  it('finds the same plan the same, in whatever order MAC addresses were seen', async () => {
+  it('treats plans as equal regardless of the order of MAC addresses', async () => {
     const kept = await keep();
     const prepared = await prepare();
     expect(await comparePlans(kept, { spec, memory: memoryOf(), now: prepared })).toEqual([]);
@@ -39,21 +39,21 @@ describe('comparePlans', () => {
     expect(other?.view.digest).toBe(one?.view.digest);
   });
 
-  it('refuses one that would approve something else although every fact is the same', async () => {
+  it('refuses a plan with another digest even if all facts are equal', async () => {
     const kept = await keep();
     const prepared = await prepare();
     const changes = await comparePlans(
       { ...kept, plan: { ...kept.plan, digest: 'f'.repeat(64) } },
       { spec, memory: memoryOf(), now: prepared },
     );
-    expect(changes).toEqual([`the plan as a whole was ${'f'.repeat(64)} and is ${kept.plan.digest}`]);
+    expect(changes).toEqual([`the plan digest was ${'f'.repeat(64)} and is ${kept.plan.digest}`]);
     const upgraded = { ...spec, talos: { ...spec.talos, version: 'v1.13.10' } };
     expect(await comparePlans(kept, { spec: upgraded, memory: memoryOf(), now: prepared })).toMatchObject([
-      expect.stringMatching(/^the plan as a whole was/),
+      expect.stringMatching(/^the plan digest was/),
     ]);
   });
 
-  it('lets a run that was killed go on, whose first machines are not as they were', async () => {
+  it('lets an interrupted run resume although its first machines have changed', async () => {
     const kept = await keep();
     const pasts = { 'install/cp-1': begunOn('serial S1'), 'install/cp-2': begunOn('serial S2') };
     const running = observationOf(1, { mode: 'configured', stage: 'running', systemDisk: 'nvme0n1' });
@@ -61,14 +61,14 @@ describe('comparePlans', () => {
     expect(await comparePlans(kept, { spec, memory: memoryOf(pasts), now: prepared })).toEqual([]);
   });
 
-  it('refuses when an install has begun on another disk than the one of the plan', async () => {
+  it('refuses when an install has started on a disk other than the planned one', async () => {
     const kept = await keep();
     const pasts = { 'install/cp-1': begunOn('serial S9') };
     const prepared = await prepare(undefined, pasts);
     expect(await comparePlans(kept, { spec, memory: memoryOf(pasts), now: prepared })).toHaveLength(1);
   });
 
-  it('names a fact rather than the whole', async () => {
+  it('reports a changed fact instead of the digest', async () => {
     const kept = await keep();
     const prepared = await prepare(
       rackOf(observationOf(1, { fingerprint: 'x' }), ...[2, 3, 4].map((at) => observationOf(at))),

@@ -12,9 +12,9 @@ interface PlanNow {
 }
 
 /**
- * Why a plan that was kept is not the one that would be run now, a sentence each: its facts, which disks it writes, and what
- * it approves as a whole. A machine whose install an earlier run of the plan has begun is not as it was, and is judged by its
- * own step; for the plan as a whole it counts as it was planned, with the disk on which that install was begun.
+ * Lists how the current plan deviates from the saved one: in its facts, the disks that it writes, or its digest. A
+ * machine whose install an earlier run has started has necessarily changed and is left to its own step; for the digest
+ * it counts as planned, with the disk on which that install started.
  */
 export async function comparePlans(
   { facts, plan }: Pick<PlanFile, 'facts' | 'plan'>,
@@ -33,8 +33,8 @@ export async function comparePlans(
   const machines = view.machines.map(
     (machine) => (isBegun(machine.name) ? planned.get(machine.name) : undefined) ?? machine,
   );
-  // A machine that ran from its disk already when the plan was made is in it without a disk.
+  // A machine that already ran from its disk at planning time has no disk in the plan.
   const begunOn = (name: string) => (planned.get(name)?.writes === undefined ? undefined : memory.installOf(name).disk);
   const digest = await digestPlan(spec, machines, (name) => (isBegun(name) ? begunOn(name) : disks.get(name)?.id));
-  return digest === plan.digest ? [] : [`the plan as a whole was ${plan.digest} and is ${digest}`];
+  return digest === plan.digest ? [] : [`the plan digest was ${plan.digest} and is ${digest}`];
 }

@@ -16,8 +16,8 @@ import {
 } from '../../talos/index.ts';
 
 /**
- * What the config of each machine changes, without secrets: against the config that it runs, or against nothing where it
- * has none yet. Where the cluster has no keys yet, throw-away ones stand in for them.
+ * Computes each machine's config changes, without secrets, against its running config or an empty one. If the cluster
+ * has no secrets yet, temporary ones are used.
  */
 export async function planChanges(
   open: OpenRack,
@@ -42,7 +42,7 @@ export async function planChanges(
   return new Map(changes.flat());
 }
 
-/** The config that a machine runs; `undefined` when it does not give it. */
+/** Reads a machine's running config, or returns `undefined` if it is unavailable. */
 async function runningConfig({ secrets, options }: OpenRack, { address }: MachineSpec): Promise<string | undefined> {
   const keys = await secrets.keys();
   if (keys === undefined) return undefined;

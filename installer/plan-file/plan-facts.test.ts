@@ -9,7 +9,7 @@ const facts = (more: Partial<TalosObservation> = {}) =>
 const other = { name: 'eno9', mac: mac(9), isUp: true, isPhysical: true };
 
 describe('changedFacts', () => {
-  it('finds nothing where all is as it was', () => {
+  it('reports nothing when no fact has changed', () => {
     expect(changedFacts(facts(), facts({ bootMark: 'another', stage: 'booting' }))).toEqual([]);
   });
 
@@ -28,18 +28,18 @@ describe('changedFacts', () => {
     ],
     ['mode', { mode: 'configured' }, 'cp-1: mode was maintenance and is configured'],
     ['UUID', { uuid: 'x' }, 'cp-1: uuid was 4c4c4544-0042-3510-8052-b4c04f593101 and is x'],
-  ])('names the machine and its %s, before and now', (_what, more, sentence) => {
+  ])('names the machine and its old and new %s', (_what, more, sentence) => {
     expect(changedFacts(facts(), facts(more))).toContain(sentence);
   });
 
-  it('names a machine that is gone, or new in the rack file', () => {
+  it('names a machine that is gone or new in the rack file', () => {
     const { 'cp-1': _, ...without } = facts();
     expect(changedFacts(without, facts()).join()).toContain('cp-1: mode was not there and is maintenance');
     const silent = factsOf(healthySpec, rackOf(observationOf(2)));
     expect(changedFacts(facts(), silent).join()).toContain('cp-1: machine was not there and is absent');
   });
 
-  it('names a machine that was held back when the plan was made, and would be written now', () => {
+  it('names a machine that was blocked in the plan and would now be written', () => {
     const held: PlannedMachine = {
       name: 'cp-3',
       role: 'worker',

@@ -5,10 +5,10 @@ import { resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
 import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
 import { foundOn } from '../../rack/run/approve-plan.ts';
 
-/** By machine and fact, in words: what a plan rests on. Anything else there would make it another plan. */
+/** The facts that a plan depends on, by machine and fact name. A change in any of them invalidates the plan. */
 export type PlanFacts = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** What is seen of each machine of the rack file now. Pure. */
+/** The current facts of each machine in the rack file. Pure. */
 export function factsOf(spec: RackSpec, rack: Rack): PlanFacts {
   return Object.fromEntries(
     spec.machines.map((entry): readonly [string, Readonly<Record<string, string>>] => {
@@ -26,13 +26,15 @@ export function factsOf(spec: RackSpec, rack: Rack): PlanFacts {
   );
 }
 
-/** By machine: whether a plan writes its disk. A check that stood in the way may not any more, and another one may. Pure. */
+/**
+ * Whether the plan writes each machine's disk. This can change when a preflight check starts or stops blocking. Pure.
+ */
 export const writesIn = ({ machines }: Pick<PlanView, 'machines'>): PlanFacts =>
   Object.fromEntries(
     machines.map(({ name, writes }) => [name, { 'its disk': writes === undefined ? 'left alone' : 'to be written' }]),
   );
 
-/** One sentence for each fact that is not as it was: `cp-1: disk was serial A and is serial B`. */
+/** Describes each changed fact: `cp-1: disk was serial A and is serial B`. */
 export function changedFacts(before: PlanFacts, now: PlanFacts): readonly string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(now)])].flatMap((name) => {
     const [then, today] = [before[name] ?? {}, now[name] ?? {}];

@@ -1,12 +1,12 @@
 import { defineFault } from '../../core/fault.ts';
 
 const untouched = () => 'Nothing was started.';
-const makeAnew = () => 'Make a new one: rackwright plan install RACK.yaml';
+const makeAnew = () => 'Create a new plan: rackwright plan install RACK.yaml';
 
 export const planMissing = defineFault<{ path: string }>('installer/plan-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is no plan file ${path}`,
+  title: ({ path }) => `The plan file ${path} does not exist`,
   state: untouched,
   remedy: makeAnew,
 });
@@ -14,7 +14,7 @@ export const planMissing = defineFault<{ path: string }>('installer/plan-missing
 export const planUnreadable = defineFault<{ path: string; why: string }>('installer/plan-unreadable', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path, why }) => `${path} is no plan file: ${why}`,
+  title: ({ path, why }) => `${path} is not a valid plan file: ${why}`,
   state: untouched,
   remedy: makeAnew,
 });
@@ -24,7 +24,8 @@ export const planVersionUnknown = defineFault<{ path: string; version: string; k
   {
     kind: 'operator',
     exitCode: 4,
-    title: ({ path, version, known }) => `${path} has the version ${version}; this program knows ${known}`,
+    title: ({ path, version, known }) =>
+      `${path} has the apiVersion ${version}; this version of Rackwright supports ${known}`,
     state: untouched,
     remedy: makeAnew,
   },
@@ -33,9 +34,9 @@ export const planVersionUnknown = defineFault<{ path: string; version: string; k
 export const planEdited = defineFault<{ path: string }>('installer/plan-edited', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `${path} is not as it was written: its content does not fit its digest`,
+  title: ({ path }) => `${path} was modified: its content does not match its digest`,
   state: untouched,
-  remedy: () => 'A plan is not edited: change the rack file, and make a new plan from it.',
+  remedy: () => 'Do not edit a plan file. Change the rack file and create a new plan.',
 });
 
 export const planOfOtherRack = defineFault<{ path: string; rack: string; other: string }>(
@@ -43,7 +44,8 @@ export const planOfOtherRack = defineFault<{ path: string; rack: string; other: 
   {
     kind: 'operator',
     exitCode: 4,
-    title: ({ path, rack, other }) => `${path} is a plan for the rack ${rack}, and its rack file is of ${other} now`,
+    title: ({ path, rack, other }) =>
+      `${path} is a plan for the rack ${rack}, but its rack file now describes ${other}`,
     state: untouched,
     remedy: makeAnew,
   },
@@ -52,7 +54,7 @@ export const planOfOtherRack = defineFault<{ path: string; rack: string; other: 
 export const rackFileChanged = defineFault<{ path: string; rackFile: string }>('installer/rack-file-changed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path, rackFile }) => `${rackFile} is not the file any more that ${path} was made from`,
+  title: ({ path, rackFile }) => `${rackFile} has changed since ${path} was created`,
   state: untouched,
   remedy: makeAnew,
 });
@@ -60,7 +62,7 @@ export const rackFileChanged = defineFault<{ path: string; rackFile: string }>('
 export const factsChanged = defineFault<{ path: string; changes: readonly string[] }>('installer/facts-changed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path, changes }) => `The machines are not as they were when ${path} was made: ${changes.join('; ')}`,
-  state: () => 'Nothing was written on any machine.',
-  remedy: () => 'Look whether that is right, and make a new plan: rackwright plan install RACK.yaml',
+  title: ({ path, changes }) => `The machines have changed since ${path} was created: ${changes.join('; ')}`,
+  state: () => 'No disk was written.',
+  remedy: () => 'Check that these changes are expected, then create a new plan: rackwright plan install RACK.yaml',
 });

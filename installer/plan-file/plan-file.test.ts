@@ -14,11 +14,11 @@ const file: PlanFile = {
 const read = (text: string) => parsePlanFile('p', text);
 
 describe('a plan file', () => {
-  it.each(['json', 'yaml'] as const)('is what it was, after being written as %s', async (form) => {
+  it.each(['json', 'yaml'] as const)('round-trips as %s', async (form) => {
     expect(await read(await renderPlanFile(file, form))).toEqual(file);
   });
 
-  it('is the same plan in another form and another order of keys', async () => {
+  it('is the same plan in another format and key order', async () => {
     const sealed = parse(await renderPlanFile(file, 'json')) as Record<string, unknown>;
     expect(await read(stringify(Object.fromEntries(Object.entries(sealed).reverse())))).toEqual(file);
   });
@@ -35,7 +35,7 @@ describe('a plan file', () => {
     ['its end', (text: string) => text.slice(0, -20), 'installer/plan-unreadable'],
     ['all of it', () => 'hello', 'installer/plan-unreadable'],
     ['everything', () => '', 'installer/plan-unreadable'],
-  ])('is refused when somebody has changed %s', async (_what, change, code) => {
+  ])('is refused when %s was changed', async (_what, change, code) => {
     const text = await renderPlanFile(file, 'json');
     const changed = change(text);
     expect(changed).not.toBe(text);

@@ -10,20 +10,20 @@ import { planEdited, planUnreadable, planVersionUnknown } from './plan-file-faul
 const apiVersion = 'rackwright.dev/v1alpha1';
 const kind = 'InstallPlan';
 
-/** A plan kept for later: what would be done, and everything that it rests on. It holds no secret. */
+/** A saved install plan: the steps and every fact that they depend on. It contains no secrets. */
 export interface PlanFile {
   readonly apiVersion: typeof apiVersion;
   readonly kind: typeof kind;
-  /** When it was made, ISO 8601. */
+  /** Creation time, ISO 8601. */
   readonly made: string;
-  /** The rack file: its absolute path, and SHA-256 of its text and of the files that it names. */
+  /** The rack file's absolute path, and the SHA-256 of its text and the files that it references. */
   readonly rackFile: { readonly path: string; readonly sha256: string };
   readonly overrides: readonly Override[];
   readonly facts: PlanFacts;
   readonly plan: PlanView;
 }
 
-/** Older plans are still good, if no fact has changed; they are worth a second look. */
+/** The age at which a plan causes a warning. It stays valid as long as no fact has changed. */
 export const planAge: Millis = minutes(8 * 60);
 
 const envelope = z.looseObject({ apiVersion: z.string(), kind: z.string() });
@@ -43,14 +43,14 @@ const content = z.strictObject({
   digest: z.string(),
 });
 
-/** The text of a plan file, sealed by a digest over everything else in it: YAML for people, or JSON. */
+/** Renders a plan file as YAML or JSON, with a digest over all other fields. */
 export async function renderPlanFile(file: PlanFile, form: 'json' | 'yaml'): Promise<string> {
   const sealed = { ...file, digest: await digestOf(file) };
   return form === 'json' ? `${JSON.stringify(sealed, undefined, 2)}\n` : stringify(sealed);
 }
 
 /**
- * Reads a plan file in either form. Faults: `installer/plan-unreadable`, `installer/plan-version-unknown`,
+ * Parses a YAML or JSON plan file. Faults: `installer/plan-unreadable`, `installer/plan-version-unknown`,
  * `installer/plan-edited`.
  */
 export async function parsePlanFile(path: string, text: string): Promise<PlanFile> {
@@ -62,7 +62,7 @@ export async function parsePlanFile(path: string, text: string): Promise<PlanFil
   }
   const head = envelope.safeParse(read);
   if (!head.success) throw planUnreadable({ path, why: 'it has no apiVersion and kind' });
-  if (head.data.kind !== kind) throw planUnreadable({ path, why: `it is a ${head.data.kind}, not an ${kind}` });
+  if (head.data.kind !== kind) throw planUnreadable({ path, why: `its kind is ${head.data.kind}, not ${kind}` });
   if (head.data.apiVersion !== apiVersion)
     throw planVersionUnknown({ path, version: head.data.apiVersion, known: apiVersion });
   const parsed = content.safeParse(read);
@@ -75,7 +75,7 @@ export async function parsePlanFile(path: string, text: string): Promise<PlanFil
   return file;
 }
 
-/** Of the content alone: the order of keys and the form of the file do not matter. */
+/** Digest of the content, independent of key order and file format. */
 export const digestOf = (file: object): Promise<string> => sha256Hex(JSON.stringify(sorted(file)));
 
 function sorted(value: unknown): unknown {

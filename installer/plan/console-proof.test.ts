@@ -16,7 +16,10 @@ const own = 'jDupenwv4TYNRBnEEFRzV99rO9+HI1m++gS2nGL282E=';
 const another = 'R//TA3ksD+NetoBaa1r4/RuipwrpUS/qcgloAV9bdG4=';
 const [entry] = healthySpec.machines as [MachineSpec];
 
-/** What the plan and its checks say of a machine that shows a certificate, and has named `own` on its console. */
+/**
+ * The plan and check results for a machine that presents a certificate and has printed the fingerprint `own` on its
+ * console.
+ */
 async function judge(shown: string) {
   const spec = { ...healthySpec, machines: [entry] };
   const rackFile: RackFile = { file: 'rack.yaml', spec, place: () => ({ file: 'rack.yaml', path: '' }) };
@@ -49,10 +52,10 @@ async function judge(shown: string) {
   return { known: view.machines[0]?.known?.kind, certificate };
 }
 
-it('a machine is proven by the certificate that it names on its serial console, and nobody has to compare it', async () => {
+it('verifies a machine by the fingerprint on its serial console, without a manual comparison', async () => {
   expect(await judge(own)).toEqual({ known: 'proven', certificate: 'pass' });
 });
 
-it('whoever shows another certificate than the console of the machine gets no config', async () => {
+it('sends no config to a machine whose certificate differs from its console', async () => {
   expect(await judge(another)).toEqual({ known: 'claimed', certificate: 'fail' });
 });

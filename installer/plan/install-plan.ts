@@ -16,28 +16,28 @@ import { type KeepSecrets, keepSecrets } from '../steps/keep-secrets.ts';
 import { mendSettings } from '../steps/mend-settings.ts';
 import { type WriteAccessFile, writeAccessFile } from '../steps/write-access-file.ts';
 
-/** What the steps of an install reach out to. Each step is given the part that it uses. */
+/** The clients and files that install steps use. Each step receives only the part that it needs. */
 export interface InstallSite {
   readonly spec: RackSpec;
   readonly secrets: KeepSecrets;
-  /** A client for one machine of the cluster, with our keys. Fault `installer/no-keys`. */
+  /** Opens an authenticated Talos client for one machine. Fault `installer/no-keys`. */
   readonly talos: <T>(entry: MachineSpec, use: (client: TalosClient) => Promise<T>) => Promise<T>;
   readonly keepConfig: KeepConfig;
-  /** What the operator should know, and stops nothing. */
+  /** Shows the operator a warning that does not stop the run. */
   readonly tell: (remark: string) => void;
   readonly machine: (name: string) => InstallMachine;
   readonly vitals: ReadVitals;
   readonly etcd: Pick<BootstrapEtcd, 'askEtcd' | 'bootstrap'>;
-  /** etcd of a cluster that runs, as these control planes describe it. */
+  /** Reads the state of etcd from these control planes. */
   readonly etcdCluster: (controlPlanes: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly talosconfig: Omit<WriteAccessFile, 'after'>;
   readonly kubeconfig: Omit<WriteAccessFile, 'after'>;
   readonly kube: UseKube;
-  /** For what takes the time from this computer. */
+  /** Guards the steps that depend on this computer's clock. */
   readonly ownClock: Gate;
 }
 
-/** From machines in maintenance mode to a cluster that Flux takes over: read it from top to bottom. */
+/** The install plan, from machines in maintenance mode to a cluster managed by Flux. */
 export function installPlan(deps: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run' | 'hasVolumes'>): Plan {
   const { spec, secrets, machine, vitals, etcd, etcdCluster, talosconfig, kubeconfig, kube } = deps;
   const gates = [deps.ownClock];
@@ -57,15 +57,15 @@ export function installPlan(deps: InstallSite, flux: Pick<HandOffSite, 'manifest
   return [
     { ...keepSecrets(secrets), gates },
     { ...writeAccessFile({ ...talosconfig, after: ['secrets'] }), gates },
-    // A folder that cannot be written is noticed before a disk is.
+    // Depend on the talosconfig so that an unwritable folder is noticed before any disk is written.
     ...install(controlPlanes, ['secrets', 'talosconfig']),
     {
       ...bootstrapEtcd({ controlPlanes, after: controlPlanes.map((entry) => installStepId(entry.name)), ...etcd }),
       gates,
     },
     joinEtcd({ controlPlanes, after: ['bootstrap-etcd'], askEtcd: etcd.askEtcd }),
-    // A worker's Talos API opens once it reaches a control plane at the shared address, which etcd holds; and no worker's
-    // disk is written for a control plane that does not come up.
+    // A worker's Talos API opens once it reaches a control plane at the VIP, which needs etcd. This also keeps worker
+    // disks untouched if the control plane does not come up.
     ...install(workers, ['bootstrap-etcd']),
     mendSettings({
       spec,

@@ -27,20 +27,20 @@ import { configureMachine } from '../steps/configure-machine.ts';
 import { type InstallProgress, installProgress } from '../steps/install-progress.ts';
 import type { InstallSite } from './install-plan.ts';
 
-/** What a run may write: nothing, as long as nobody has seen a plan and said yes. */
+/** What a run may write. Nothing is allowed until a plan has been approved. */
 export interface InstallPermit {
-  /** By machine: the disk that the operator was shown and said yes to. */
+  /** The disk that the operator approved, by machine name. */
   readonly approved?: ReadonlyMap<string, DiskId>;
   readonly planned?: PlannedFacts;
 }
 
 /**
- * Each install fetches the installer image, some 100 MB, through the same registry and the same uplink: twenty of them keep
- * a link of 1 Gbit/s busy for about a quarter of a minute, and more of them would only all be slower.
+ * The default number of parallel installs. Each pulls the installer image (about 100 MB) through the same registry and
+ * uplink. Twenty saturate 1 Gbit/s for about 15 s, and more would only slow each other down.
  */
 const installsAtOnce = 20;
 
-/** Joins the steps of an install to the real machines, the real cluster and the files of the operator. */
+/** Connects the install steps to the real machines, cluster and local files. */
 export function openSite(
   open: OpenRack,
   { approved = new Map(), planned = nothingPlanned }: InstallPermit = {},
@@ -53,7 +53,7 @@ export function openSite(
   const find = machineFinder({ spec, ...watch });
   const keepConfig = configKeeper(spec, open);
 
-  /** With our keys, or to the one machine in maintenance mode that was looked at, whose certificate it showed. */
+  /** Connects with the cluster credentials or, in maintenance mode, pinned to the certificate that was observed. */
   const reach = async ({ address, mode, fingerprint = '' }: TalosObservation): Promise<TalosClient | undefined> => {
     if (mode === 'maintenance') return connectTalos({ address, pinned: await pinTalos({ address }, fingerprint) });
     const keys = await secrets.keys();
@@ -99,14 +99,19 @@ export function openSite(
         configure: async (observation, signal) => {
           const bundle = await secrets.read();
           if (bundle === undefined) throw noKeys({ path: secrets.path });
-          // No machine gets an authority by which we could not get in now.
+          // Make sure that the client credentials work before any machine is given their CA.
           await secrets.keys();
-          // The config holds the keys of the cluster: it goes to the machine that was looked at, and to no other.
+          // The config contains the cluster secrets, so pin the connection to the machine that was inspected.
           const { address, fingerprint = '' } = observation;
           const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });
           const keep = (disk: Disk, id: DiskId) => memory.keepDisk(name, disk, id);
           const job = {
-            ...{ spec, entry, observation, secrets: bundle, approved: approved.get(name), keepDisk: keep },
+            spec,
+            entry,
+            observation,
+            secrets: bundle,
+            approved: approved.get(name),
+            keepDisk: keep,
             keepConfig: (config: string) => keepConfig(name, { config, running: '' }),
           };
           await configureMachine(job, client, signal).finally(() => client.close());
@@ -129,7 +134,7 @@ export function openSite(
         if (keys === undefined) throw noKeys({ path: secrets.path });
         return renderTalosconfig({ cluster: spec.name, endpoints, keys });
       },
-      onWritten: written('opens the Talos API of every machine'),
+      onWritten: written('Talos API credentials'),
     },
     kubeconfig: {
       what: 'kubeconfig',
@@ -137,16 +142,16 @@ export function openSite(
       files,
       isCurrent: async (text) =>
         holds(text, (await secrets.read())?.kubernetesCa.crt, [`https://${spec.network.vip}:6443`]),
-      // Any control plane can make it, and one of them may be down.
+      // Any control plane can generate it, and one may be down.
       make: (signal) => askAny(controlPlanes, (entry) => talos(entry, (client) => client.kubeconfig({ signal }))),
-      onWritten: written('opens the Kubernetes API'),
+      onWritten: written('Kubernetes API credentials'),
     },
     kube,
     ownClock: ownClockGate(spec, open.ports, planned),
   };
 }
 
-/** Whether a file that opens a cluster opens this one: its authority, at the places where it answers. */
+/** Whether a talosconfig or kubeconfig is for this cluster: it contains the CA and the endpoints. */
 const holds = (text: string, ca: string | undefined, places: readonly string[]) =>
   ca !== undefined && [encodePem(ca), ...places].every((part) => text.includes(part));
 
@@ -155,7 +160,10 @@ function viewOfSilence(thrown: unknown): EtcdView {
   throw thrown;
 }
 
-/** Talos refuses to bootstrap a machine whose etcd has data: then it was done, and the check that follows tells. */
+/**
+ * Ignores the error for a machine whose etcd already has data. The bootstrap has then happened, and the next check
+ * confirms it.
+ */
 function forgiveRepetition(thrown: unknown): void {
   if (thrown instanceof Fault && thrown.code === 'talos/already-exists') return;
   throw thrown;

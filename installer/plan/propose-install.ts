@@ -30,23 +30,23 @@ export interface InstallWish {
   readonly discoveryTimeout: Millis;
   readonly approval: Approval;
   readonly planOf: (deps: InstallSite) => Plan;
-  /** The machines to wait for and to write; all of the rack file when left out. */
+  /** Selects the machines to wait for and install. Default: all in the rack file. */
   readonly concerns?: (machine: string) => boolean;
-  /** What is true when all of it is done, in words. */
+  /** The message for a successful run. */
   readonly done: string;
   readonly next?: string;
 }
 
-/** An install that was looked at from all sides. The answer to it is the disks that may be written, by machine. */
+/** A fully checked install plan. Its approval is the disk that may be written, by machine name. */
 export interface InstallProposal extends Proposal<ReadonlyMap<string, DiskId>> {
   readonly rack: Rack;
-  /** Without those of machines that a check stands in the way of. */
+  /** Excludes the machines that a preflight check blocks. */
   readonly disks: DisksToWrite;
 }
 
 /**
- * Finds the machines, and asks and checks everything that can be known before the first write. The proposal is not ready,
- * `installer/checks-failed`, while a check of the rack as a whole stands in the way, or one in that of each machine.
+ * Discovers the machines and runs all probes and preflight checks before the first write. The proposal fails with
+ * `installer/checks-failed` if a rack check blocks, or if every machine is blocked.
  */
 export async function proposeInstall(
   open: OpenRack,
@@ -92,7 +92,7 @@ export async function proposeInstall(
   };
   const steps = planOf(openSite(open, { planned }));
   const isDone = names.length === 0 && (await isAllDone(steps, open));
-  // Those that are not concerned are what they were.
+  // Machines outside this install keep their recorded settings.
   const isBrought = (path: string) => concerns?.(machineOf(path)?.name ?? '') ?? true;
   const settings = settingsAfter(spec, memory, isBrought);
   const view = viewProofs(await viewPlan({ spec, rack, disks, checks, blocked }, isDone ? [] : steps), now);
@@ -116,7 +116,7 @@ export async function proposeInstall(
   };
 }
 
-/** Whether each step is seen to be done, and the journal knows it: what it does not know is for a run to note. */
+/** Whether every step is done and confirmed in the journal. An unconfirmed step needs a run to record it. */
 async function isAllDone(steps: Plan, { journal, options }: OpenRack): Promise<boolean> {
   const isKnown = steps.every(({ id }) => journal.pastOf(id).confirmed && !journal.pastOf(id).uncertain);
   return isKnown && (await checkPlan(steps, journal, options.stop)).open.length === 0;

@@ -16,19 +16,19 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 const manifestMissing = defineFault<{ path: string }>('installer/flux-manifest-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is no Flux manifest at ${path}`,
+  title: ({ path }) => `The Flux manifest ${path} does not exist`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'Put the install.yaml of a Flux release there (one download, kept with the rack file), or correct flux.manifest.',
+    'Download the install.yaml of a Flux release to that path and keep it with the rack file, or correct flux.manifest.',
 });
 
 const otherManifest = defineFault<{ path: string; isOfCozystack: boolean }>('installer/manifest-of-other-profile', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path, isOfCozystack }) => `${path} is ${isOfCozystack ? '' : 'not '}the installer of Cozystack`,
+  title: ({ path, isOfCozystack }) => `${path} is ${isOfCozystack ? '' : 'not '}the Cozystack installer`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'With platform.profile: cozystack, flux.manifest names cozystack-operator-talos.yaml of its release; with any other, install.yaml of Flux.',
+    'With platform.profile: cozystack, flux.manifest must name the cozystack-operator-talos.yaml of a Cozystack release. With any other profile it must name the install.yaml of Flux.',
 });
 
 const fluxUnfit = defineFault<{ path: string; why: string }>('installer/flux-unfit-for-platform', {
@@ -36,11 +36,11 @@ const fluxUnfit = defineFault<{ path: string; why: string }>('installer/flux-unf
   exitCode: 4,
   title: ({ path, why }) => `${path} cannot install the platform: ${why}`,
   state: () => 'Nothing was started.',
-  remedy: () => `Put ${flux.manifest.url} in its place.`,
+  remedy: () => `Replace it with ${flux.manifest.url}.`,
 });
 
 /**
- * What brings Flux, as it is to be applied on this cluster. Faults: `installer/manifest-of-other-profile`,
+ * Reads the Flux install manifest and adapts it to this cluster. Faults: `installer/manifest-of-other-profile`,
  * `installer/flux-manifest-missing`, `installer/flux-unfit-for-platform`, `kube/not-a-manifest`.
  */
 export async function readFluxManifest(

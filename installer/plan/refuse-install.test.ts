@@ -7,7 +7,7 @@ import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { healthySpec } from '../checks/testing/healthy-rack.ts';
 import { ensureNoneJoins } from './refuse-install.ts';
 
-/** A whole install of a rack in which these steps are done. */
+/** Runs the full-install guard on a rack in which these steps are done. */
 async function installAfter(...done: readonly string[]) {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
   for (const step of done) await journal.append({ type: 'step.confirmed', step });
@@ -16,11 +16,11 @@ async function installAfter(...done: readonly string[]) {
 }
 
 describe('ensureNoneJoins', () => {
-  it('brings no control plane into a cluster that lives: that is for node add, one by one', async () => {
+  it('refuses to add a control plane to an existing cluster', async () => {
     expect(await installAfter('bootstrap-etcd', 'install/cp-1', 'install/cp-2')).toThrow(/cp-3 would join it/);
   });
 
-  it('goes on where all control planes were begun, and where there is no cluster yet', async () => {
+  it('passes if all control plane installs have started or there is no cluster yet', async () => {
     expect(await installAfter('bootstrap-etcd', 'install/cp-1', 'install/cp-2', 'install/cp-3')).not.toThrow();
     expect(await installAfter('install/cp-1')).not.toThrow();
   });

@@ -7,13 +7,17 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 const joinsCluster = defineFault<{ names: readonly string[] }>('installer/joins-a-cluster', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ names }) => `The cluster lives already, and ${names.join(', ')} would join it as a control plane`,
+  title: ({ names }) =>
+    `The cluster already exists, and ${names.join(', ')} would join it as ${names.length === 1 ? 'a control plane' : 'control planes'}`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'Run rackwright node add with the same rack file: it adds control planes one by one, each only while etcd is healthy.',
+    'Run rackwright node add with the same rack file. It adds control planes one at a time, and only while etcd is healthy.',
 });
 
-/** A whole install brings in all control planes together, which only a cluster without data can bear. */
+/**
+ * Refuses to add control planes to an existing cluster. A full install adds them all at once, which is safe only while
+ * etcd has no data.
+ */
 export function ensureNoneJoins({ memory, options }: Pick<OpenRack, 'memory' | 'options'>): void {
   if (!memory.hasCluster()) return;
   const names = options.rackFile.spec.machines
@@ -26,11 +30,12 @@ const machineReturned = defineFault<{ name: string; why: string }>('installer/ma
   kind: 'operator',
   exitCode: 3,
   title: ({ name, why }) => `${name} runs from its disk, and ${why}`,
-  state: () => 'Nothing was started. Its etcd is no member any more, and its kubelet may report to Kubernetes again.',
-  remedy: ({ name }) => `Switch ${name} off, wipe its disk, release it, and run the same command again.`,
+  state: () =>
+    'Nothing was started. The machine is no longer an etcd member, and its kubelet may register with Kubernetes again.',
+  remedy: ({ name }) => `Power ${name} off, wipe its disk, release it, then run the same command again.`,
 });
 
-/** The Talos of a machine that was removed would be taken for one that was installed. */
+/** Refuses a removed machine that still runs its old Talos install, which would be mistaken for a finished one. */
 export function ensureNoneReturned({ memory, options: { rackFile } }: OpenRack, rack: Rack): void {
   for (const entry of rackFile.spec.machines) {
     const resolution = resolveMachine(entry, rackFile.spec, rack);

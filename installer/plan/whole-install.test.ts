@@ -25,22 +25,22 @@ ${platform}`;
 };
 const next = (machine: string, platform?: string) => ending(machine, platform).next;
 
-it('does not leave unsaid that a platform with storage has no disks for it', () => {
+it('reports that a platform with storage has no data disks', () => {
   const platform = 'platform: { profile: minimal }';
   expect(ending('', platform).done).toBe('handed off to Flux; no disks for volumes');
   expect(ending(', storage: [{ serial: S2 }]', platform).done).toBe('handed off to Flux');
   expect(ending('').done).toBe('handed off to Flux');
 });
 
-it('sends on to the pools when a platform waits for volumes and the rack file has disks for them', () => {
+it('suggests storage apply when the platform needs volumes and the rack file has data disks', () => {
   const platform = 'platform: { profile: minimal, serviceAddresses: [10.0.0.200-10.0.0.210] }';
   expect(next(', storage: [{ serial: S2 }]', platform)).toBe('rackwright storage apply lab.yaml');
   expect(next('', platform)).toBe('kubectl --kubeconfig k get nodes');
   expect(next(', storage: [{ serial: S2 }]')).toBe('kubectl --kubeconfig k get nodes');
 });
 
-it('says how much of the platform waits for volumes, until one was seen to work', () => {
+it('reports how many layers are waiting for volumes until a test volume has worked', () => {
   const wished = [', storage: [{ serial: S2 }]', 'platform: { profile: minimal, with: [loki] }'] as const;
-  expect(ending(...wished).done).toBe('handed off to Flux; 2 layers wait for volumes');
+  expect(ending(...wished).done).toBe('handed off to Flux; 2 layers are waiting for volumes');
   expect(ending(...wished, true)).toEqual({ done: 'handed off to Flux', next: 'kubectl --kubeconfig k get nodes' });
 });

@@ -7,7 +7,10 @@ import { type InstallSite, installPlan } from './install-plan.ts';
 import { openSite } from './install-site.ts';
 import { readFluxManifest } from './read-flux-manifest.ts';
 
-/** The steps of a whole install, which alone reads Flux' manifest. Faults as of `readFluxManifest`. */
+/**
+ * Returns the builder of the full install plan, the only one that reads the Flux manifest. Faults: see
+ * `readFluxManifest`.
+ */
 export async function wholeInstall({ options, ports, memory, run }: OpenRack): Promise<(deps: InstallSite) => Plan> {
   const { spec } = options.rackFile;
   const path = resolve(options.directory, spec.flux.manifest);
@@ -15,7 +18,8 @@ export async function wholeInstall({ options, ports, memory, run }: OpenRack): P
   return (deps) => installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() });
 }
 
-const untilMoved = ', whose source is no longer served: name a lasting one as flux.source, and run this again';
+const untilMoved =
+  ', whose temporary source is no longer served: set flux.source to a permanent one and run this command again';
 
 const namesDataDisks = ({ machines, classes = {} }: RackSpec): boolean =>
   [...machines, ...Object.values(classes)].some(({ storage = [] }) => storage.length > 0);
@@ -25,18 +29,25 @@ function layersThatWait({ memory, options }: Pick<OpenRack, 'memory' | 'options'
   return memory.hasVolumes() ? 0 : layers.length - layersWithoutVolumes(layers).length;
 }
 
-/** The platform needs volumes, none was seen to work so far, and the rack file has disks for them. */
+/** Whether the platform needs volumes, none has been seen to work yet, and the rack file has data disks. */
 export const waitsForPools = (rack: Pick<OpenRack, 'memory' | 'options'>): boolean =>
   namesDataDisks(rack.options.rackFile.spec) && layersThatWait(rack) > 0;
 
-/** How a whole install ends, and what to do next: a platform that waits for volumes goes on only with a pool for them. */
+/**
+ * The final message of a full install, and the next command. A platform that is waiting for volumes needs a storage
+ * pool first.
+ */
 export function handedOff(rack: Pick<OpenRack, 'accessFiles' | 'memory' | 'options'>) {
   const { accessFiles, options } = rack;
   const { file, spec } = options.rackFile;
   const open = layersThatWait(rack);
-  // One of them is the gate itself.
+  // One of the waiting layers is the volume gate itself.
   const lacking =
-    open > 0 && !namesDataDisks(spec) ? '; no disks for volumes' : open > 1 ? `; ${open} layers wait for volumes` : '';
+    open > 0 && !namesDataDisks(spec)
+      ? '; no disks for volumes'
+      : open > 1
+        ? `; ${open} layers are waiting for volumes`
+        : '';
   return {
     done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : untilMoved}${lacking}`,
     next: waitsForPools(rack)
@@ -45,5 +56,5 @@ export function handedOff(rack: Pick<OpenRack, 'accessFiles' | 'memory' | 'optio
   };
 }
 
-/** The same as they are known before machines are: which steps there are, not what they would do. */
+/** The install plan before discovery. It tells which steps exist, but not what they would do. */
 export const unpreparedPlan = async (open: OpenRack): Promise<Plan> => (await wholeInstall(open))(openSite(open));

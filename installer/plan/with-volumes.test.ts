@@ -21,8 +21,12 @@ platform: { profile: minimal, with: [loki] }`;
 
 const done: RunOutcome = { kind: 'done', what: 'done' };
 const usual = {
-  ...{ installed: done as RunOutcome, pooled: done as RunOutcome, storage: ', storage: [{ serial: S2 }]' },
-  ...{ hadVolumes: false, isProven: true, isInterrupted: false },
+  installed: done as RunOutcome,
+  pooled: done as RunOutcome,
+  storage: ', storage: [{ serial: S2 }]',
+  hadVolumes: false,
+  isProven: true,
+  isInterrupted: false,
 };
 
 async function up(wish: Partial<typeof usual> = {}) {
@@ -51,33 +55,36 @@ async function up(wish: Partial<typeof usual> = {}) {
 describe('up with a platform that needs volumes', () => {
   const whole = ['pools', 'platform/storage', 'platform/loki'];
 
-  it('makes the pools, and is done only when the layers behind them are ready', async () => {
+  it('creates the pools, and is done only when the layers that need them are ready', async () => {
     expect(await up()).toMatchObject({ did: whole, outcome: { kind: 'done', what: 'handed off to Flux' } });
     expect((await up({ isInterrupted: true })).outcome).toEqual({ kind: 'interrupted' });
   });
 
-  it('goes on there when an earlier run has ended behind the install', async () => {
+  it('resumes with the pools when an earlier run ended after the install', async () => {
     expect((await up({ installed: { kind: 'shown', steps: 0 } })).did).toEqual(whole);
   });
 
-  it('says what still waits when no volume could be tried', async () => {
+  it('reports what is still waiting when no volume could be tested', async () => {
     expect(await up({ isProven: false })).toMatchObject({
       did: ['pools'],
-      outcome: { what: 'handed off to Flux; 2 layers wait for volumes', next: 'rackwright storage apply lab.yaml' },
+      outcome: {
+        what: 'handed off to Flux; 2 layers are waiting for volumes',
+        next: 'rackwright storage apply lab.yaml',
+      },
     });
   });
 
-  it('ends as the pools do when they are not made', async () => {
+  it('returns the outcome of the pool job when it does not complete', async () => {
     const pooled = { kind: 'failed', faults: [] } as const;
     expect(await up({ pooled })).toEqual({ did: ['pools'], outcome: pooled });
   });
 
   it.each<[string, Partial<typeof usual>]>([
-    ['the install is not through', { installed: { kind: 'interrupted' } }],
+    ['the install is not finished', { installed: { kind: 'interrupted' } }],
     ['the install was only shown', { installed: { kind: 'shown', steps: 3 } }],
-    ['the rack file names no disk for data', { storage: '' }],
-    ['there are volumes already', { hadVolumes: true }],
-  ])('leaves all disks for data alone when %s', async (_, wish) => {
+    ['the rack file has no data disks', { storage: '' }],
+    ['volumes already exist', { hadVolumes: true }],
+  ])('leaves all data disks alone when %s', async (_, wish) => {
     expect((await up(wish)).did).toEqual([]);
   });
 });

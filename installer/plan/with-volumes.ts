@@ -5,8 +5,8 @@ import { installPlatform } from '../steps/install-platform.ts';
 import { handedOff, waitsForPools } from './whole-install.ts';
 
 /**
- * An install that goes on to the end of its platform: `pools` come when LINSTOR runs, with a plan and a question of their own, and then
- * the layers that need volumes are waited for. Where no volume could be tried it says what still waits.
+ * Extends an install to the whole platform. Once LINSTOR runs, `pools` runs with its own plan and prompt, and then the
+ * layers that need volumes are waited for. If no volume could be tested, the outcome says what is still waiting.
  */
 export const withVolumes = (install: RackJob, pools: Pick<RackJob, 'work'>): RackJob => ({
   ...install,
@@ -14,7 +14,7 @@ export const withVolumes = (install: RackJob, pools: Pick<RackJob, 'work'>): Rac
     const installed = await install.work(rack);
     const isThere = installed.kind === 'done' || (installed.kind === 'shown' && installed.steps === 0);
     const { readOnly, rackFile } = rack.options;
-    // A dry run that has steps to show has no cluster yet that could be asked for its disks.
+    // A dry run with pending steps has no cluster yet whose disks could be listed.
     if (!isThere || !waitsForPools(rack)) return installed;
     const pooled = await pools.work(rack);
     if (readOnly || pooled.kind === 'failed' || pooled.kind === 'interrupted') return pooled;

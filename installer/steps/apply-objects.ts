@@ -6,22 +6,22 @@ import type { UseKube } from '../../rack/access/cluster-access.ts';
 
 export const fluxStalled = defineFault<{ reason: string }>('installer/flux-stalled', {
   kind: 'operator',
-  title: ({ reason }) => `Flux has given up: ${reason}`,
-  state: () => 'The cluster runs and Flux is installed; what Flux was to install is not there.',
-  remedy: () => 'Mend flux.source in the rack file or what is at that address, and run the same command again.',
+  title: ({ reason }) => `Flux reconciliation has stalled: ${reason}`,
+  state: () => 'The cluster is running and Flux is installed, but the objects that Flux should apply are missing.',
+  remedy: () => 'Fix flux.source in the rack file or the contents of that source, then run the same command again.',
 });
 
 export interface ApplyObjects extends Pick<Step, 'id' | 'title' | 'after'> {
   readonly kube: UseKube;
   readonly objects: readonly KubeObject[];
-  /** Whether they do what they should. */
+  /** Reads the readiness of the objects. */
   readonly read: (client: KubeClient, signal: AbortSignal) => Promise<Readiness>;
   readonly timeout?: Step['timeout'];
 }
 
 /**
- * Objects that are there and do what they should. Until that was confirmed once, every run applies them whole, which is
- * idempotent; from then on they belong to Flux and the operator, and are only read.
+ * Applies objects and waits until they are ready. Until that is confirmed once, every run applies all of them, which is
+ * idempotent. Afterwards they belong to Flux and the operator, and are only read.
  */
 export function applyObjects({ objects, kube, read, timeout = minutes(15), ...step }: ApplyObjects): Step {
   let isApplied = false;
@@ -30,7 +30,7 @@ export function applyObjects({ objects, kube, read, timeout = minutes(15), ...st
     timeout,
     check: (past, signal) =>
       kube(async (client) => {
-        if (!past.confirmed && !isApplied) return todo('to be applied');
+        if (!past.confirmed && !isApplied) return todo('not applied yet');
         const is = await read(client, signal);
         if (is.kind === 'stalled') throw fluxStalled({ reason: is.reason });
         return is.kind === 'ready' ? done : blocked(is.reason);

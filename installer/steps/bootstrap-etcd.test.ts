@@ -35,7 +35,7 @@ function site(...views: EtcdView[]) {
 }
 
 describe('bootstrapEtcd', () => {
-  it('is to be done on the first control plane when all of them wait, and remembers which', async () => {
+  it('chooses the first control plane when all are waiting, and records the choice', async () => {
     const { bootstrap, told } = site(waiting, waiting, waiting);
     expect(await bootstrap.check(never, signal)).toMatchObject({
       kind: 'todo',
@@ -46,7 +46,7 @@ describe('bootstrapEtcd', () => {
     expect(told).toEqual(['cp-1']);
   });
 
-  it('stays with the machine that was told before, whatever the order of the rack file is now', async () => {
+  it('keeps the recorded machine, regardless of the current order in the rack file', async () => {
     const { bootstrap, told } = site(waiting, waiting, waiting);
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-3' } };
     expect(await bootstrap.check(past, signal)).toMatchObject({ kind: 'todo', memory: { machine: 'cp-3' } });
@@ -58,11 +58,11 @@ describe('bootstrapEtcd', () => {
     ['the first', [unclear, waiting, waiting]],
     ['another', [waiting, waiting, unclear]],
     ['the first, while another is a member', [unclear, member('cp-1', 'cp-2'), waiting]],
-  ])('waits while %s cannot be judged', async (_what, views) => {
+  ])('waits while the etcd state is unknown on %s', async (_what, views) => {
     expect(await site(...views).bootstrap.check(never, signal)).toMatchObject({ kind: 'blocked' });
   });
 
-  it('tells nobody again who was told in this boot: that would break off the pull of the image', async () => {
+  it('does not repeat the bootstrap within one boot, which would abort the image pull', async () => {
     const told: EtcdView = {
       kind: 'waiting',
       isTold: true,
@@ -71,15 +71,15 @@ describe('bootstrapEtcd', () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
     expect(await site(told, waiting, waiting).bootstrap.check(past, signal)).toEqual({
       kind: 'blocked',
-      reason: 'etcd on cp-1 begins: pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z',
+      reason: 'etcd on cp-1 is bootstrapping: pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z',
     });
   });
 
-  it('begins no second cluster beside the one that somebody else with the same keys has just told to begin', async () => {
+  it('does not bootstrap a second cluster when another client has just bootstrapped one', async () => {
     const told: EtcdView = { kind: 'waiting', isTold: true };
     expect(await site(waiting, told, waiting).bootstrap.check(never, signal)).toEqual({
       kind: 'blocked',
-      reason: 'somebody has told cp-2 to begin etcd; cp-1 waits to join it',
+      reason: 'another client has bootstrapped etcd on cp-2; cp-1 is waiting to join',
     });
   });
 
@@ -87,15 +87,15 @@ describe('bootstrapEtcd', () => {
     expect(await site(member('cp-1'), unclear, waiting).bootstrap.check(never, signal)).toEqual({ kind: 'done' });
   });
 
-  it('waits for the machine that was told, and never tells another, when others are members already', async () => {
+  it('waits for the recorded machine, and bootstraps no other, when others are already members', async () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
     expect(await site(waiting, member('cp-1', 'cp-2'), waiting).bootstrap.check(past, signal)).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringContaining('cp-2 is a member already') as string,
+      reason: expect.stringContaining('cp-2 is already a member') as string,
     });
   });
 
-  it('refuses to tell another machine when the one that was told is no control plane any more', async () => {
+  it('refuses to bootstrap another machine when the recorded one is no longer a control plane', async () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-9' } };
     await expect(site(waiting, waiting, waiting).bootstrap.check(past, signal)).rejects.toMatchObject({
       code: 'installer/bootstrap-machine-gone',
@@ -103,7 +103,7 @@ describe('bootstrapEtcd', () => {
     });
   });
 
-  it('is done for a cluster that lives, whatever became of the machine on which it began', async () => {
+  it('is done for a running cluster, whatever happened to the bootstrap machine', async () => {
     const replaced = { uncertain: false, confirmed: true, memory: { machine: 'cp-9' } };
     const reset = { uncertain: false, confirmed: true, memory: { machine: 'cp-1' } };
     expect(await site(unclear, member('cp-2', 'cp-3'), waiting).bootstrap.check(replaced, signal)).toEqual({
@@ -118,7 +118,7 @@ describe('bootstrapEtcd', () => {
     });
   });
 
-  it('refuses to make a second cluster beside the one of another control plane', async () => {
+  it('refuses to bootstrap when another control plane already has a cluster', async () => {
     await expect(site(waiting, member('old-2'), waiting).bootstrap.check(never, signal)).rejects.toMatchObject({
       code: 'installer/etcd-elsewhere',
       exitCode: 3,
@@ -136,7 +136,7 @@ describe('joinEtcd', () => {
       [member(...names), member('cp-1', 'cp-2'), member(...names)],
       /cp-2 sees cp-1, cp-2; expected/,
     ],
-    ['a stranger votes', [member(...names, 'old-1'), member(...names), member(...names)], /old-1/],
+    ['an unknown member votes', [member(...names, 'old-1'), member(...names), member(...names)], /old-1/],
   ])('waits while %s', async (_what, views, reason) => {
     expect(await site(...views).join.check(never, signal)).toMatchObject({
       kind: 'blocked',
@@ -144,7 +144,7 @@ describe('joinEtcd', () => {
     });
   });
 
-  it('is done when every control plane sees all of them voting', async () => {
+  it('is done when every control plane lists all of them as voting members', async () => {
     const all = member(...names);
     expect(await site(all, all, all).join.check(never, signal)).toEqual({ kind: 'done' });
   });

@@ -12,10 +12,10 @@ export interface BootstrapEtcd {
 }
 
 /**
- * etcd begins on one control plane, once in the life of the cluster. The machine on which it was begun is remembered
- * before it is told, and it alone is ever told again; Talos refuses a second bootstrap of a machine that has data, so
- * only two machines could make two clusters. Hence every control plane must answer, and none may be a member of
- * anything, before the first is told.
+ * Bootstraps etcd on one control plane, once in the life of the cluster. The machine is recorded before the call, and
+ * only that machine is ever bootstrapped again. Talos refuses a second bootstrap of a machine with data, so two
+ * clusters could only arise from two machines. Therefore every control plane must be reachable, and none may be an etcd
+ * member, before the first call.
  */
 export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: BootstrapEtcd): Step {
   const [first] = controlPlanes;
@@ -31,7 +31,7 @@ export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: Boot
         controlPlanes.map(async (entry) => ({ entry, view: await askEtcd(entry, signal) })),
       );
       const other = views.find(({ view }) => view.kind === 'member');
-      // It lives on where it has members, also when the machine on which it began is another one now.
+      // A cluster that has members exists, even if the bootstrap machine has since been replaced.
       if (past.confirmed && other !== undefined) return done;
       const told = past.memory?.['machine'];
       const toldEntry = controlPlanes.find((entry) => entry.name === told);
@@ -50,15 +50,15 @@ export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: Boot
         throw etcdElsewhere({ machine: other.entry.name, chosen: chosen.name });
       }
       if (other !== undefined)
-        return blocked(`etcd on ${chosen.name} is starting; ${other.entry.name} is a member already`);
-      if (own?.isTold === true) return blocked(`etcd on ${chosen.name} begins${because(own.says)}`);
+        return blocked(`etcd on ${chosen.name} is starting; ${other.entry.name} is already a member`);
+      if (own?.isTold === true) return blocked(`etcd on ${chosen.name} is bootstrapping${because(own.says)}`);
       for (const { entry, view } of views) {
         if (view.kind === 'unclear') return blocked(`${entry.name}: ${view.reason}`);
-        // By somebody else with the same keys: a second beginning would be a second cluster.
+        // Another client with the same credentials did this. A second bootstrap would create a second cluster.
         if (view.kind === 'waiting' && view.isTold === true)
-          return blocked(`somebody has told ${entry.name} to begin etcd; ${chosen.name} waits to join it`);
+          return blocked(`another client has bootstrapped etcd on ${entry.name}; ${chosen.name} is waiting to join`);
       }
-      return todo(`etcd on ${chosen.name} waits for its first member${because(own?.says)}`, {
+      return todo(`etcd on ${chosen.name} is waiting for bootstrap${because(own?.says)}`, {
         found: chosen,
         memory: { machine: chosen.name },
         untouched: true,
@@ -70,23 +70,23 @@ export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: Boot
 
 const because = (says: string | undefined): string => (says === undefined ? '' : `: ${says}`);
 
-/** All control planes are voting members of the one etcd cluster. */
+/** Waits until all control planes are voting members of the same etcd cluster. */
 export function joinEtcd({ controlPlanes, after, askEtcd }: Omit<BootstrapEtcd, 'bootstrap'>): Step {
   return {
     id: 'join-etcd',
     title:
       controlPlanes.length === 1
-        ? `${controlPlanes[0]?.name ?? ''} votes in etcd`
-        : `All ${controlPlanes.length} control planes vote in etcd`,
+        ? `Wait for ${controlPlanes[0]?.name ?? ''} to join etcd`
+        : `Wait for all ${controlPlanes.length} control planes to join etcd`,
     after,
     timeout: minutes(30),
     async check(_past, signal) {
       for (const entry of controlPlanes) {
         const view = await askEtcd(entry, signal);
-        if (view.kind === 'waiting') return blocked(`${entry.name} waits to join${because(view.says)}`);
+        if (view.kind === 'waiting') return blocked(`${entry.name} is waiting to join${because(view.says)}`);
         if (view.kind === 'unclear') return blocked(`${entry.name}: ${view.reason}`);
         const learner = view.members.find((member) => member.isLearner);
-        // It has no name before its etcd has started.
+        // A member has no name until its etcd has started.
         if (learner !== undefined) return blocked(`${learner.hostname || 'a new member'} is still a learner`);
         const voters = view.members.map((member) => member.hostname).toSorted();
         const expected = controlPlanes.map((one) => one.name).toSorted();

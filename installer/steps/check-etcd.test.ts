@@ -16,14 +16,14 @@ import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { checkEtcd } from './check-etcd.ts';
 
 const entry: MachineSpec = { name: 'cp-1', role: 'controlplane', address: '127.0.0.1', disk: { serial: 'S' } };
-/** OpenSSL judges certificates by the real time. */
+/** OpenSSL validates certificates against the real time. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 
 describe('checkEtcd', () => {
   let close = (): void => undefined;
   afterEach(() => close());
 
-  /** The one control plane of a rack, whose etcd raises these alarms. */
+  /** The only control plane of a rack, whose etcd raises these alarms. */
   async function ask(alarms: readonly AlarmType[]) {
     const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, { clock, random: trueRandom });
     const server = await serveTalos({
@@ -59,18 +59,18 @@ describe('checkEtcd', () => {
     return step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
   }
 
-  it('is done when its members agree, have a leader and raise no alarm', async () => {
+  it('is done when the members agree, have a leader and raise no alarm', async () => {
     expect(await ask([])).toEqual({ kind: 'done' });
   });
 
-  it('waits while one raises an alarm, and says which', async () => {
+  it('waits while a member raises an alarm, and names it', async () => {
     expect(await ask([AlarmType.NOSPACE])).toEqual({
       kind: 'blocked',
       reason: 'etcd on cp-1 raises the alarm NOSPACE',
     });
   });
 
-  it('does not take an alarm that a later etcd may know for none', async () => {
+  it('does not treat an unknown alarm type as no alarm', async () => {
     expect(await ask([9 as AlarmType])).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(/The answer of 127\.0\.0\.1:\d+ to EtcdAlarmList cannot be read/) as string,

@@ -2,7 +2,10 @@ import { blocked, done, type Step } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 
-/** All members of a new etcd answer, agree on who is one, have a leader and raise no alarm. It is waited for. */
+/**
+ * Waits until all members of a new etcd cluster are reachable, agree on the membership, have a leader and raise no
+ * alarm.
+ */
 export function checkEtcd({
   ask,
   after,
@@ -12,7 +15,7 @@ export function checkEtcd({
 }): Step {
   return {
     id: 'etcd-health',
-    title: 'etcd is healthy',
+    title: 'Wait for etcd to be healthy',
     after,
     timeout: minutes(10),
     async check(_past, signal) {

@@ -11,21 +11,21 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 
-/** The Kubernetes API answers at the cluster's endpoint and calls itself ready. */
+/** Waits until the Kubernetes API reports ready at the cluster endpoint. */
 export function checkApi({ kube, after }: { kube: UseKube; after: readonly string[] }): Step {
   return {
     id: 'kubernetes-api',
-    title: 'The Kubernetes API is ready',
+    title: 'Wait for the Kubernetes API to be ready',
     after,
     timeout: minutes(15),
     check: (_past, signal) =>
-      kube(async (client) => ((await client.readyz(signal)) ? done : blocked('it answers, but is not ready'))),
+      kube(async (client) => ((await client.readyz(signal)) ? done : blocked('reachable but not ready'))),
   };
 }
 
 /**
- * Each of the machines is a node, by its own address; Ready too, unless the pod network is still to come from Flux. Whether it
- * may be given pods is not asked: a node that somebody cordoned is as healthy as others.
+ * Waits until each machine is registered as a node with its own address, and is Ready unless Flux has yet to install
+ * the CNI. Schedulability is not checked, because a cordoned node is still healthy.
  */
 export function checkNodes({
   kube,
@@ -35,14 +35,14 @@ export function checkNodes({
 }: {
   kube: UseKube;
   spec: RackSpec;
-  /** All of the rack file when left out. */
+  /** Default: all machines in the rack file. */
   machines?: readonly MachineSpec[];
   after: readonly string[];
 }): Step {
   const names = machines.map((machine) => machine.name);
   return {
     id: 'nodes',
-    title: `${names.length === 1 ? `${names[0] ?? ''} is` : `All ${names.length} nodes are`} registered${spec.cluster.cni === 'none' ? '' : ' and Ready'}`,
+    title: `Wait for ${names.length === 1 ? (names[0] ?? '') : `all ${names.length} nodes`} to be registered${spec.cluster.cni === 'none' ? '' : ' and Ready'}`,
     after,
     timeout: minutes(15),
     check: (_past, signal) =>
@@ -62,7 +62,7 @@ export function checkNodes({
   };
 }
 
-/** The same machines, once the pod network is there that they waited for. */
+/** Waits until all nodes are Ready, after the CNI has been installed. */
 export function checkNodesReady({
   kube,
   spec,
@@ -75,7 +75,8 @@ export function checkNodesReady({
   const names = spec.machines.map(({ name }) => name);
   return {
     id: 'nodes-ready',
-    title: names.length === 1 ? `${names[0] ?? ''} is Ready` : `All ${names.length} nodes are Ready`,
+    title:
+      names.length === 1 ? `Wait for ${names[0] ?? ''} to be Ready` : `Wait for all ${names.length} nodes to be Ready`,
     after,
     timeout: minutes(15),
     check: (_past, signal) =>
@@ -92,13 +93,13 @@ function allReady(nodes: readonly KubeObject[], names: readonly string[]): Verdi
 }
 
 /**
- * What Talos runs for every cluster whose pod network is its own: that network, kube-proxy and CoreDNS, as far as the config has
- * not switched them off. CoreDNS is not waited for while no node may be given pods.
+ * Waits for what Talos deploys with its built-in CNI: flannel, kube-proxy and CoreDNS, unless the config disables them.
+ * CoreDNS is not waited for while no node is schedulable.
  */
 export function checkSystemPods({ kube, after }: { kube: UseKube; after: readonly string[] }): Step {
   return {
     id: 'system-pods',
-    title: 'kube-proxy, CoreDNS and the pod network are ready',
+    title: 'Wait for kube-proxy, CoreDNS and the CNI to be ready',
     after,
     timeout: minutes(15),
     check: (_past, signal) =>

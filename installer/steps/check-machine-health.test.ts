@@ -60,14 +60,14 @@ describe('checkMachineHealth', () => {
       'without a static pod of the control plane',
       { unmetConditions: ['staticPods: mine/web pending, kube-system/kube-scheduler-cp-1 not ready'] },
       'none',
-      /waits for staticPods: kube-system\/kube-scheduler-cp-1 not ready$/,
+      /waiting for staticPods: kube-system\/kube-scheduler-cp-1 not ready$/,
     ],
     ['without a static pod', { unmetConditions: ['staticPods: mine/web pending'] }, 'flannel', /mine\/web pending/],
     [
-      'not Ready and something else',
+      'NotReady with another unmet condition',
       { unmetConditions: ['nodeReady: NotReady', 'time: not synced'] },
       'none',
-      /running; waits for time: not synced$/,
+      /running; waiting for time: not synced$/,
     ],
   ])('waits for a machine that is %s', async (_what, observation, cni, reason) => {
     expect(await ask(observation, cni)).toMatchObject({
@@ -76,17 +76,17 @@ describe('checkMachineHealth', () => {
     });
   });
 
-  it('says how the image of its kubelet comes while that is what it waits for', async () => {
+  it('reports the progress of the kubelet image pull while waiting for the kubelet', async () => {
     const kubeletPull = 'pulls ghcr.io/siderolabs/kubelet:v1.36.3; last error: no route to host';
     const kubelet = { unmetConditions: ['services: kubelet not running'] };
     expect(await ask({ stage: 'booting', ...kubelet }, 'none', { vitals: { kubeletPull } })).toEqual({
       kind: 'blocked',
-      reason: `booting; waits for services: kubelet not running; kubelet ${kubeletPull}`,
+      reason: `booting; waiting for services: kubelet not running; kubelet ${kubeletPull}`,
     });
     expect(await ask({}, 'none', { vitals: { kubeletPull } })).toMatchObject({ reason: `kubelet ${kubeletPull}` });
   });
 
-  it('takes a machine for healthy that only lacks the pod network which Flux will bring', async () => {
+  it('treats a machine as healthy if it lacks only the CNI that Flux will install', async () => {
     expect(await ask({ isReady: false, unmetConditions: ['nodeReady: node is not ready'] }, 'none')).toEqual({
       kind: 'done',
     });
@@ -94,7 +94,7 @@ describe('checkMachineHealth', () => {
     expect(await ask({}, 'flannel')).toEqual({ kind: 'done' });
   });
 
-  it('leaves to Kubernetes whether the node is Ready, so that one that is cordoned holds up nothing', async () => {
+  it('ignores the nodeReady condition, so a cordoned node does not block', async () => {
     const cordoned = { isReady: false, unmetConditions: ['nodeReady: node "cp-1" is unschedulable'] };
     expect(await ask(cordoned, 'flannel')).toEqual({ kind: 'done' });
   });
@@ -106,12 +106,12 @@ describe('checkMachineHealth', () => {
       /^trustd is not started$/,
     ],
     [
-      'a service waits',
+      'a service is waiting',
       { services: [...well.services.slice(0, 4), service('kubelet', { state: 'Waiting', lastMessage: 'for cri' })] },
       /^kubelet is Waiting: for cri$/,
     ],
     [
-      'a service calls itself unhealthy',
+      'a service is unhealthy',
       { services: [...well.services, service('ext-a', { isHealthy: false, lastMessage: 'timeout' })] },
       /^ext-a is not healthy: timeout$/,
     ],
@@ -126,24 +126,24 @@ describe('checkMachineHealth', () => {
       /^kube-system\/kube-apiserver is Pending$/,
     ],
     [
-      'its static pods are still to be made: etcd has just become healthy',
+      'the static pods do not exist yet, right after etcd became healthy',
       { staticPods: [] },
-      /^kube-system\/kube-apiserver is still to be started$/,
+      /^kube-system\/kube-apiserver has not started yet$/,
     ],
-    ['Talos has found something wrong', { diagnostics: ['networks overlap'] }, /^networks overlap$/],
+    ['Talos reports a diagnostic', { diagnostics: ['networks overlap'] }, /^networks overlap$/],
     [
-      'several things are wrong',
+      'there are several problems',
       { services: [...well.services, service('ext-a', { state: 'Failed' })], diagnostics: ['networks overlap'] },
       /^ext-a is Failed; networks overlap$/,
     ],
-  ])('waits while %s, and says so', async (_what, vitals, reason) => {
+  ])('waits with a reason while %s', async (_what, vitals, reason) => {
     expect(await ask({}, 'flannel', { vitals })).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(reason) as string,
     });
   });
 
-  it('does not wait for a service of an extension that waits for its config, nor for what another role has', async () => {
+  it('does not wait for an extension service that needs config, or for services of another role', async () => {
     const services = [...well.services, service('ext-tailscale', { state: 'Waiting' })];
     expect(await ask({}, 'flannel', { vitals: { services } })).toEqual({ kind: 'done' });
     const ofWorker = ['machined', 'apid', 'kubelet'].map((id) => service(id));
@@ -152,13 +152,13 @@ describe('checkMachineHealth', () => {
     });
   });
 
-  it('does not wait for a static pod that needs the pod network which Flux will bring', async () => {
+  it('does not wait for a static pod that needs the CNI that Flux will install', async () => {
     const staticPods = [...well.staticPods, { name: 'mine/web', problem: 'is Pending' }];
     expect(await ask({}, 'none', { vitals: { staticPods } })).toEqual({ kind: 'done' });
     expect(await ask({}, 'flannel', { vitals: { staticPods } })).toMatchObject({ kind: 'blocked' });
   });
 
-  it('asks what runs on a machine only once Talos calls it running', async () => {
+  it('reads services and pods only once Talos reports the running stage', async () => {
     const step = checkMachineHealth(entry, {
       find: async () => ({ ...running, stage: 'booting' }),
       vitals: () => Promise.reject(new Error('asked too early')),
@@ -169,7 +169,7 @@ describe('checkMachineHealth', () => {
     expect(await step.check(past, new AbortController().signal)).toEqual({ kind: 'blocked', reason: 'booting' });
   });
 
-  it('waits for a way out, or for the probe that a rack without one has; not where Talos is too old for probes', async () => {
+  it('waits for network connectivity, unless the rack has no gateway and Talos is too old for probes', async () => {
     const cut = { unmetConditions: ['network: waiting on: connectivity'] };
     expect(await ask(cut, 'flannel')).toMatchObject({ kind: 'blocked' });
     expect(await ask(cut, 'flannel', { talos: 'v1.12.4' })).toEqual({ kind: 'done' });

@@ -5,13 +5,13 @@ import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
 import type { Vitals } from '../../talos/index.ts';
 import { problemsOf, unmetOf } from './judge-vitals.ts';
 
-/** What runs on a machine, read by its own address. */
+/** Reads a machine's services, static pods and diagnostics at its own address. */
 export type ReadVitals = (entry: MachineSpec, signal: AbortSignal) => Promise<Vitals>;
 
 /**
- * One machine runs: Talos' own stage and conditions, its services, static pods and diagnostics, read by its own address.
- * Composed here instead of asking for Talos' cluster health, which waits for every node to be schedulable and so never
- * passes before a pod network exists, nor while somebody keeps a node cordoned.
+ * Waits until one machine is healthy: its Talos stage, conditions, services, static pods and diagnostics, read at its
+ * own address. Talos' cluster health check is not used, because it waits for every node to be schedulable and so never
+ * passes without a CNI or while a node is cordoned.
  */
 export function checkMachineHealth(
   entry: MachineSpec,
@@ -19,7 +19,7 @@ export function checkMachineHealth(
 ): Step {
   return {
     id: `health/${entry.name}`,
-    title: `${entry.name} is healthy`,
+    title: `Wait for ${entry.name} to be healthy`,
     machine: entry.name,
     after,
     timeout: minutes(30),
@@ -32,7 +32,7 @@ export function checkMachineHealth(
         const isPulling = unmet.some((condition) => condition.includes('kubelet'));
         const { kubeletPull } = isPulling ? await vitals(entry, signal) : {};
         const pull = kubeletPull === undefined ? '' : `; kubelet ${kubeletPull}`;
-        return blocked(`${stage}; waits for ${unmet.join(', ')}${pull}`);
+        return blocked(`${stage}; waiting for ${unmet.join(', ')}${pull}`);
       }
       if (stage !== 'running') return blocked(stage);
       const problems = problemsOf(await vitals(entry, signal), entry, spec);

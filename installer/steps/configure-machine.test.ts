@@ -35,10 +35,10 @@ const job = (approved: string | undefined, ...disks: Disk[]): ConfigureMachine =
 
 describe('configureMachine', () => {
   it.each<[string, ConfigureMachine]>([
-    ['nobody approved a disk', job(undefined, disk('sda', 'S1'))],
+    ['no disk was approved', job(undefined, disk('sda', 'S1'))],
     ['another disk was approved', job('serial S2', disk('sda', 'S1'))],
     ['the approved disk is gone', job('serial S1', disk('sda', 'S2'))],
-    ['two disks carry the serial', job('serial S1', disk('sda', 'S1'), disk('sdb', 'S1'))],
+    ['two disks have the same serial', job('serial S1', disk('sda', 'S1'), disk('sdb', 'S1'))],
   ])('sends nothing when %s', async (_what, unsafe) => {
     const sent: string[] = [];
     const client = {
@@ -50,7 +50,7 @@ describe('configureMachine', () => {
     expect(sent).toEqual([]);
   });
 
-  it('remembers what lies on the disk, and what it tells the machine, right before it sends the config', async () => {
+  it('records the disk contents and the config right before sending the config', async () => {
     const [entry] = healthySpec.machines;
     const did: string[] = [];
     const client = { applyConfiguration: async () => void did.push('sent') } as unknown as TalosClient;
@@ -71,7 +71,7 @@ describe('configureMachine', () => {
     expect(did).toEqual(['kept /dev/nvme0n1, serial S1', 'kept the config', 'sent']);
   });
 
-  it('sends nothing when nobody can tell which link is to have the address', async () => {
+  it('sends nothing when the link for the address is ambiguous', async () => {
     const client = { applyConfiguration: () => Promise.reject(new Error('sent')) };
     const unsafe = job('serial S1', disk('sda', 'S1'));
     await expect(configureMachine(unsafe, client, new AbortController().signal)).rejects.toMatchObject({

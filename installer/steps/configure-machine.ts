@@ -16,9 +16,9 @@ const configInvalid = defineFault<{ name: string; where: string; why: string }>(
   kind: 'operator',
   exitCode: 4,
   title: ({ name, where, why }) =>
-    `The config of ${name} would be refused by Talos or does not fit the machine: ${where}: ${why}`,
-  state: ({ name }) => `It was not sent; nothing was written on ${name}.`,
-  remedy: () => 'Correct what it names in the rack file; if it is not there, please report this.',
+    `The machine config of ${name} is invalid or does not match the machine: ${where}: ${why}`,
+  state: ({ name }) => `The config was not sent, and nothing was written on ${name}.`,
+  remedy: () => 'Correct that value in the rack file. If it does not come from the rack file, please report a bug.',
 });
 
 export interface ConfigureMachine {
@@ -27,15 +27,15 @@ export interface ConfigureMachine {
   readonly observation: TalosObservation;
   readonly secrets: TalosSecrets;
   readonly approved: DiskId | undefined;
-  /** Remembers what lies on the disk, right before it is written. */
+  /** Records the disk's contents right before it is written. */
   readonly keepDisk: (disk: Disk, id: DiskId) => Promise<void>;
-  /** Remembers what the machine is told. */
+  /** Records the config that is sent. */
   readonly keepConfig: (config: string) => Promise<void>;
 }
 
 /**
- * Sends a machine in maintenance mode its config, upon which Talos writes the disk. The last guard before that: the disk
- * that is there now is the one that was approved, or fault `installer/disk-changed`.
+ * Applies the machine config in maintenance mode, which makes Talos write the disk. This is the last guard: the disk
+ * must be the approved one, or the fault is `installer/disk-changed`.
  */
 export async function configureMachine(
   { spec, entry, observation, secrets, approved, keepDisk, keepConfig }: ConfigureMachine,

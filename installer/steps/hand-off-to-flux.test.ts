@@ -18,7 +18,7 @@ const source = object('source.toolkit.fluxcd.io/v1', 'GitRepository', 'flux-syst
 });
 const kustomization = object('kustomize.toolkit.fluxcd.io/v1', 'Kustomization', 'flux-system');
 const with_ = (base: KubeObject, ...conditions: object[]) => ({ ...base, status: { conditions } });
-/** Ready, the source having fetched this revision, the Kustomization having applied it. */
+/** Ready objects, where the source has fetched this revision and the Kustomization has applied it. */
 const readyAt = (base: KubeObject, revision: string) => ({
   ...base,
   status: {
@@ -46,7 +46,7 @@ function cluster(...there: KubeObject[]) {
 }
 
 describe('handOffToFlux', () => {
-  it('defines, runs, points and then waits, each after the one before', () => {
+  it('installs the CRDs, starts the controllers and configures the source, in sequence', () => {
     expect(cluster().plan.map(({ id, after }) => [id, after])).toEqual([
       ['flux/definitions', ['nodes']],
       ['flux/controllers', ['flux/definitions']],
@@ -54,7 +54,7 @@ describe('handOffToFlux', () => {
     ]);
   });
 
-  it('applies what was never confirmed, whatever is there already, and only reads it from then on', async () => {
+  it('applies unconfirmed objects even if they exist, and only reads them once confirmed', async () => {
     const { step, applied } = cluster(with_(crd, is('Established', 'True'), is('NamesAccepted', 'True')));
     const definitions = step('flux/definitions');
     expect(await definitions.check(never, signal)).toMatchObject({ kind: 'todo' });
@@ -67,19 +67,14 @@ describe('handOffToFlux', () => {
   });
 
   it.each([
-    [
-      'a definition is not established',
-      'flux/definitions',
-      [with_(crd, is('Established', 'False'))],
-      /not established/,
-    ],
+    ['a CRD is not established', 'flux/definitions', [with_(crd, is('Established', 'False'))], /not established/],
     [
       'a controller is not available',
       'flux/controllers',
       [with_(deployment, is('Available', 'False'))],
       /0 of 1 replicas/,
     ],
-    ['an object went away', 'flux/controllers', [], /Deployment flux-system\/flux is not there/],
+    ['an object was deleted', 'flux/controllers', [], /Deployment flux-system\/flux is not there/],
     [
       'the source is not fetched',
       'flux/hand-off',
@@ -87,19 +82,19 @@ describe('handOffToFlux', () => {
       /no such host/,
     ],
     [
-      'it is not applied',
+      'the revision is not applied',
       'flux/hand-off',
       [readyAt(source, 'main@sha1:b'), with_(kustomization, is('Ready', 'False', 'building'))],
       /building/,
     ],
     [
-      'only the revision before it is applied',
+      'only the previous revision is applied',
       'flux/hand-off',
       [readyAt(source, 'main@sha1:b'), readyAt(kustomization, 'main@sha1:a')],
       /^Kustomization flux-system: main@sha1:b of its source is not applied yet$/,
     ],
     [
-      'nobody knows what was fetched',
+      'the fetched revision is unknown',
       'flux/hand-off',
       [with_(source, is('Ready', 'True')), with_(kustomization, is('Ready', 'True'))],
       /is not applied yet/,
@@ -111,7 +106,7 @@ describe('handOffToFlux', () => {
     expect(verdict).toMatchObject({ kind: 'blocked', reason: expect.stringMatching(reason) as string });
   });
 
-  it('points Flux anew in every run until a revision was seen to be applied', async () => {
+  it('applies the source in every run until a revision has been applied', async () => {
     const { step, applied } = cluster(readyAt(source, 'main@sha1:b'), readyAt(kustomization, 'main@sha1:b'));
     const handOff = step('flux/hand-off');
     expect(await handOff.check({ ...never, uncertain: true }, signal)).toMatchObject({ kind: 'todo' });
@@ -120,7 +115,7 @@ describe('handOffToFlux', () => {
     expect(await handOff.check({ ...never, uncertain: true }, signal)).toEqual({ kind: 'done' });
   });
 
-  it('does not call a cluster handed off that follows another address than the rack file says', async () => {
+  it("fails when the cluster's source differs from the rack file", async () => {
     const elsewhere = with_({ ...source, spec: { url: 'https://git.lab/old' } }, is('Ready', 'True'));
     const { step } = cluster(elsewhere, with_(kustomization, is('Ready', 'True')));
     await expect(step('flux/hand-off').check({ uncertain: false, confirmed: true }, signal)).rejects.toMatchObject({
@@ -129,7 +124,7 @@ describe('handOffToFlux', () => {
     });
   });
 
-  it('ends with the words of Flux when it has given up', async () => {
+  it("fails with Flux's message when it has stalled", async () => {
     const { step } = cluster(with_(source, is('Stalled', 'True', 'unsupported scheme')), kustomization);
     const handOff = step('flux/hand-off');
     await handOff.apply!(undefined, signal);

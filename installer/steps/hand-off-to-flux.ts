@@ -9,18 +9,18 @@ import { type ApplyObjects, applyObjects } from './apply-objects.ts';
 
 export interface HandOff {
   readonly kube: UseKube;
-  /** Flux's own manifest, arranged for this cluster. */
+  /** The Flux install manifest, adapted to this cluster. */
   readonly manifest: readonly KubeObject[];
-  /** Where it is pointed; left out where there is no source that it follows. */
+  /** The source and Kustomization. Absent if the rack has no Flux source. */
   readonly objects?: FluxPointer | undefined;
-  /** That source is served by this run. */
+  /** Set if this run serves the source. */
   readonly served?: Served | undefined;
-  /** What a source has to hold before Flux is moved to it from one that we served. */
+  /** The layers that a source must contain before Flux is moved to it from the one that Rackwright served. */
   readonly layerIds?: readonly string[];
   readonly after: readonly string[];
 }
 
-/** Flux in the cluster, pointed at its source, and seen to have applied a revision of it. */
+/** Installs Flux, points it at its source, and waits until it has applied a revision. */
 export function handOffToFlux({ kube, manifest, objects, served, layerIds = [], after }: HandOff): Plan {
   const { first, rest } = orderForApply(manifest);
   const part = (some: readonly KubeObject[]): Pick<ApplyObjects, 'kube' | 'objects' | 'read'> => ({
@@ -30,12 +30,12 @@ export function handOffToFlux({ kube, manifest, objects, served, layerIds = [], 
   });
   return [
     {
-      ...applyObjects({ id: 'flux/definitions', title: 'Define what Flux knows', after, ...part(first) }),
+      ...applyObjects({ id: 'flux/definitions', title: 'Install Flux CRDs', after, ...part(first) }),
       gates: [oneFluxGate('cozy-fluxcd', kube)],
     },
     applyObjects({
       id: 'flux/controllers',
-      title: 'Run the controllers of Flux',
+      title: 'Install Flux controllers',
       after: ['flux/definitions'],
       ...part(rest),
     }),

@@ -95,16 +95,16 @@ function step(
 }
 
 describe('installMachine', () => {
-  it('is to be done on a machine in maintenance, and remembers its boot and the approved disk', async () => {
+  it('is pending in maintenance mode, and records the boot ID and the approved disk', async () => {
     expect(await step(maintenance).check(never)).toEqual({
       kind: 'todo',
       found: maintenance,
-      reason: 'waits in maintenance mode at 10.0.0.200',
+      reason: 'in maintenance mode at 10.0.0.200',
       memory: { bootMark: 'boot-1', disk: 'serial S1', macs: '52:54:00:00:00:01' },
     });
   });
 
-  it('is not written while a check stood in its way when the plan was made, and is done where it runs all the same', async () => {
+  it('refuses a machine that a preflight check blocked, but is done if it is already installed', async () => {
     const refused = machineUnfit({ name: 'cp-1', failed: ['cpu: It has 0 cores.'] });
     await expect(step(maintenance, { refused }).check(never)).rejects.toMatchObject({
       code: 'installer/machine-unfit',
@@ -112,7 +112,7 @@ describe('installMachine', () => {
     expect(await step(configured, { refused }).check(never)).toEqual({ kind: 'done' });
   });
 
-  it('sends the config to where the machine answers now', async () => {
+  it("sends the config to the machine's current address", async () => {
     const { check, apply, configuredAs, becomes } = step(maintenance);
     await check(never);
     becomes({ address: '10.0.0.201' });
@@ -122,10 +122,10 @@ describe('installMachine', () => {
 
   it.each<[string, Partial<TalosObservation>]>([
     ['has rebooted', { bootMark: 'boot-9' }],
-    ['shows another certificate', { fingerprint: 'other' }],
-    ['has begun something', { stage: 'installing' }],
-    ['has got a config', { mode: 'configured' }],
-  ])('sends nothing to a machine that %s since it was looked at', async (_what, change) => {
+    ['presents another certificate', { fingerprint: 'other' }],
+    ['has left the maintenance stage', { stage: 'installing' }],
+    ['has been configured', { mode: 'configured' }],
+  ])('sends nothing to a machine that %s since it was inspected', async (_what, change) => {
     const { check, apply, configuredAs, becomes } = step(maintenance);
     await check(never);
     becomes(change);
@@ -133,7 +133,7 @@ describe('installMachine', () => {
     expect(configuredAs).toEqual([]);
   });
 
-  it('refuses a machine on which an old Talos would take the config, and waits while that Talos is being written', async () => {
+  it('refuses a machine with an old Talos install, but waits while its own install is being written', async () => {
     const leftover = { ...maintenance, systemDisk: 'sdb' };
     await expect(step(leftover).check(never)).rejects.toMatchObject({
       code: 'installer/leftover-install',
@@ -144,14 +144,14 @@ describe('installMachine', () => {
   });
 
   it.each<[string, Partial<TalosObservation>]>([
-    ['is still coming up', { stage: 'booting' }],
-    ['does not tell its boot', { bootMark: '' }],
-    ['does not show the disk yet', { disks: [] }],
+    ['is still booting', { stage: 'booting' }],
+    ['reports no boot ID', { bootMark: '' }],
+    ['does not report the disk yet', { disks: [] }],
   ])('waits for a machine that %s', async (_what, change) => {
     expect(await step({ ...maintenance, ...change }).check(never)).toMatchObject({ kind: 'blocked' });
   });
 
-  it('watches anew after the machine was out of sight', async () => {
+  it('restarts the observation period after the machine was unreachable', async () => {
     const clock = new VirtualClock();
     const { check, becomes } = step(maintenance, { clock });
     await check(begun);
@@ -166,19 +166,19 @@ describe('installMachine', () => {
 
   it.each([
     ['the approval was for another disk', maintenance, 'serial S2'],
-    ['two disks carry the serial', { ...maintenance, disks: [disk('sda', 'S1'), disk('sdb', 'S1')] }, 'serial S1'],
+    ['two disks have the same serial', { ...maintenance, disks: [disk('sda', 'S1'), disk('sdb', 'S1')] }, 'serial S1'],
   ])('refuses to write when %s', async (_what, observation, approved) => {
     await expect(step(observation, { approved }).check(never)).rejects.toMatchObject({
       code: 'installer/disk-changed',
     });
   });
 
-  it('waits while Talos installs, in maintenance mode and with its own keys', async () => {
+  it('waits while Talos installs, both in maintenance mode and once configured', async () => {
     expect(await step({ ...maintenance, stage: 'installing' }).check(begun)).toMatchObject({ kind: 'blocked' });
     expect(await step({ ...configured, stage: 'installing' }).check(begun)).toMatchObject({ kind: 'blocked' });
   });
 
-  it('says what Talos does, since when, and why that fails', async () => {
+  it('reports the current install task, its start time and its last error', async () => {
     const log = [
       'user: warning: [2026-12-17T06:49:03.728Z]: [talos] pulling image r/installer:v1: starting...',
       'user: warning: [2026-12-17T06:50:02.255Z]: [talos] retrying error: failed to pull image "r/installer:v1": not found',
@@ -189,57 +189,57 @@ describe('installMachine', () => {
     });
   });
 
-  it('tells a reboot into the installed Talos from one that nobody can hear', async () => {
+  it('distinguishes the reboot after an install from an unreachable machine', async () => {
     const through = step(configured, { log: ['[talos] task install (1/1): install successful'] });
     through.fallsSilent();
     expect(await through.check(begun)).toMatchObject({
-      reason: expect.stringMatching(/^is installed, and reboots from its disk: /) as string,
+      reason: expect.stringMatching(/^installed; rebooting from disk: /) as string,
     });
     const unheard = step(configured);
     unheard.fallsSilent();
     expect(await unheard.check(begun)).toMatchObject({
-      reason: expect.stringMatching(/^has its config and is out of hearing: /) as string,
+      reason: expect.stringMatching(/^config applied; unreachable \(installing or rebooting\): /) as string,
     });
     await expect(unheard.check(never)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
 
-  it('is not done before the machine has rebooted from what was written', async () => {
+  it('is not done until the machine has rebooted from its disk', async () => {
     expect(await step({ ...configured, bootMark: 'boot-1' }).check(begun)).toMatchObject({ kind: 'blocked' });
     expect(await step({ ...configured, stage: 'rebooting' }).check(begun)).toMatchObject({ kind: 'blocked' });
     expect(await step({ ...configured, systemDisk: 'none' }).check(begun)).toMatchObject({ kind: 'blocked' });
     expect(await step(configured).check(begun)).toEqual({ kind: 'done' });
   });
 
-  it('takes a machine that is back in maintenance after a reboot for a failed install', async () => {
+  it('treats a return to maintenance mode after a reboot as a failed install', async () => {
     await expect(step({ ...maintenance, bootMark: 'boot-7' }).check(begun)).rejects.toMatchObject({
       code: 'installer/install-failed',
       remedy: expect.stringContaining('--retry install/cp-1') as string,
     });
   });
 
-  it('names the way out when the failed install has left META, beside which Talos installs nothing', async () => {
+  it('suggests a wipe when the failed install has left a META partition', async () => {
     const left = { ...maintenance, bootMark: 'boot-7', systemDisk: 'sda', holdsMeta: true as const };
     await expect(step(left).check(begun)).rejects.toMatchObject({
       code: 'installer/install-failed',
-      remedy: expect.stringMatching(/begun on \/dev\/sda.*rackwright wipe cp-1 RACKFILE/) as string,
+      remedy: expect.stringMatching(/started writing \/dev\/sda.*rackwright wipe cp-1 RACKFILE/) as string,
     });
   });
 
-  it('sends nothing to a machine that takes itself for installed after its disk was wiped, and says so where it went on', async () => {
+  it('sends nothing to a machine that still considers itself installed after a wipe, and reports why', async () => {
     const reason = expect.stringContaining('takes itself for installed until it starts anew') as string;
     expect(await step({ ...maintenance, holdsMeta: true }).check(never)).toEqual({ kind: 'blocked', reason });
     const { systemDisk: _, ...booting } = { ...configured, bootMark: 'boot-1' };
     expect(await step(booting).check(begun)).toEqual({ kind: 'blocked', reason });
   });
 
-  it('says of a machine that has just got its config no more than that', async () => {
+  it('reports only that the config was applied right after sending it', async () => {
     const { check, apply } = step(maintenance);
     await check(never);
     await apply();
-    expect(await check(begun)).toEqual({ kind: 'blocked', reason: 'has its config; Talos begins' });
+    expect(await check(begun)).toEqual({ kind: 'blocked', reason: 'config applied; waiting for the install to start' });
   });
 
-  it('claims that an earlier start had no effect only after watching the same boot for a while', async () => {
+  it('concludes that an earlier attempt had no effect only after observing the same boot for a while', async () => {
     const clock = new VirtualClock();
     const { check } = step(maintenance, { clock });
     expect(await check(begun)).toMatchObject({ kind: 'blocked' });
@@ -251,10 +251,10 @@ describe('installMachine', () => {
 
   it.each<[string, TalosObservation['image'], string | undefined]>([
     ['refuses another schematic', { schematic: 'other', extensions: [] }, 'runs the schematic other from its disk'],
-    ['refuses a plain Talos', { extensions: [] }, 'runs a plain Talos from its disk'],
-    ['takes the one that was asked for', { schematic: 'wanted', extensions: ['drbd'] }, undefined],
-    ['does not hold against a machine what it does not tell', undefined, undefined],
-  ])('%s, once it is on the disk', async (_what, image, words) => {
+    ['refuses an image without a schematic', { extensions: [] }, 'runs Talos without a schematic from its disk'],
+    ['accepts the requested schematic', { schematic: 'wanted', extensions: ['drbd'] }, undefined],
+    ['accepts a machine that reports no schematic', undefined, undefined],
+  ])('%s after the install', async (_what, image, words) => {
     const observation = { ...configured, ...(image === undefined ? {} : { image }) };
     const checked = step(observation, { schematic: 'wanted' }).check(begun);
     if (words === undefined) {
@@ -268,7 +268,7 @@ describe('installMachine', () => {
     });
   });
 
-  it('refuses a machine that runs from another disk, or another version', async () => {
+  it('refuses a machine that runs from another disk or runs another version', async () => {
     await expect(step({ ...configured, systemDisk: 'sdb' }).check(begun)).rejects.toMatchObject({
       code: 'installer/wrong-system-disk',
       message: expect.stringContaining('serial S2') as string,

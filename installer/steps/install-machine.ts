@@ -23,47 +23,53 @@ import {
 export interface InstallMachine {
   readonly entry: MachineSpec;
   readonly talosVersion: string;
-  /** The one that its images have to be of; absent when the installer is of no Image Factory. */
+  /** The schematic that the installed image must have. Absent if the installer is not from an Image Factory. */
   readonly schematic?: string;
-  /** The disk that the operator was shown and said yes to. */
+  /** The disk that the operator approved. */
   readonly approved: DiskId | undefined;
-  /** Why the disk is not written in this run, whatever is approved: a check stood in the way when the plan was made. */
+  /**
+   * Set if a preflight check blocked the machine at planning time. Its disk is then not written in this run, even if
+   * approved.
+   */
   readonly refused?: Fault;
   readonly gates: readonly Gate<TalosObservation>[];
   readonly find: FindMachine;
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly progress: InstallProgress;
-  /** How many machines of the rack are installed at once. */
+  /** How many machines are installed in parallel. */
   readonly parallel: number;
-  /** Sends the machine its config; Talos then writes the disk by itself. */
+  /** Applies the machine config. Talos then writes the disk by itself. */
   readonly configure: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
 }
 
-/** Talos may take a moment from accepting a config to leaving maintenance; what changes nothing for this long, did not. */
+/**
+ * Talos may take a moment to leave maintenance mode after accepting a config. No change for this long means that the
+ * config had no effect.
+ */
 const settleSpan: Millis = seconds(15);
 
 /**
- * Talos on the disk of one machine: done when it has rebooted and answers to our keys, from the approved disk, with
- * the version of the rack file. Sending the config wipes that disk, so it is sent once.
+ * Installs Talos on one machine. It is done when the machine has rebooted from the approved disk, accepts the cluster
+ * credentials and runs the rack file's version. Applying the config wipes that disk, so it is sent only once.
  */
 export function installMachine(options: InstallMachine): Step {
   const { entry, talosVersion, schematic, approved, refused, gates, find, clock, progress, parallel, configure } =
     options;
   const { name } = entry;
   let unchangedSince: Millis | undefined;
-  /** By this run. */
+  /** Whether this run has sent the config. */
   let isTold = false;
 
   const installing = (observation: TalosObservation): Verdict<never> => {
     const { now } = progress.follow(observation);
     return blocked(`installing Talos ${talosVersion}${now === undefined ? '' : `: ${renderWork(now)}`}`);
   };
-  /** A machine that has its config and is silent: it installs out of hearing, or reboots. */
+  /** The status of a machine that is unreachable after its config was applied: it is installing or rebooting. */
   const silent = ({ message }: Fault): Verdict<never> =>
     blocked(
       progress.heard.isInstalled
-        ? `is installed, and reboots from its disk: ${message}`
-        : `has its config and is out of hearing: ${message}`,
+        ? `installed; rebooting from disk: ${message}`
+        : `config applied; unreachable (installing or rebooting): ${message}`,
     );
 
   const checkInMaintenance = async (
@@ -74,53 +80,58 @@ export function installMachine(options: InstallMachine): Step {
   ): Promise<Verdict<TalosObservation>> => {
     const { address, bootMark, stage, systemDisk, disks, links } = observation;
     if (stage === 'installing') return installing(observation);
-    if (stage !== 'maintenance' || bootMark === '') return blocked(`is in maintenance mode, and still ${stage}`);
+    if (stage !== 'maintenance' || bootMark === '') return blocked(`in maintenance mode, still ${stage}`);
     if (past.uncertain && decodeMachinePast(past).bootMark !== bootMark) {
       const lastWords = await progress.lastWords(observation, signal);
       const meta = systemDisk === undefined ? undefined : `/dev/${systemDisk}`;
-      throw installFailed({ name, address, disk: approved ?? 'of its selector', meta, lastWords });
+      throw installFailed({ name, address, disk: approved ?? 'matching its selector', meta, lastWords });
     }
     if (systemDisk !== undefined) {
-      if (past.uncertain) return blocked('has begun to write its disk');
+      if (past.uncertain) return blocked('has started writing its disk');
       throw leftoverInstall({ name, disk: `/dev/${systemDisk}` });
     }
     if (observation.holdsMeta) return blocked(takesItselfForInstalled(name));
     if (refused !== undefined) throw refused;
     const resolution = resolveDisk(entry.disk, disks);
-    if (resolution.kind === 'none') return blocked('does not show a disk that its selector fits');
+    if (resolution.kind === 'none') return blocked('no disk matches its selector yet');
     const now = resolution.kind === 'one' ? resolution.id : resolution.kind;
     if (now !== approved) throw diskChanged({ name, approved: approved ?? 'none', now });
     if (resolution.kind === 'one' && resolution.disk.isUnprobed) {
-      return blocked(`nobody has read yet what is on ${resolution.disk.path}`);
+      return blocked(`the contents of ${resolution.disk.path} have not been probed yet`);
     }
-    // Firmware may ask by any of its cards, and by the one of the rack file also when Talos did not show it.
+    // The firmware may boot from any interface, including the one in the rack file if Talos did not report it.
     const macs = [...new Set([...(entry.mac === undefined ? [] : [entry.mac]), ...identityMacs({ links })])];
     const memory = encodeTold({ bootMark, disk: approved, macs });
-    const waits = `waits in maintenance mode at ${address}`;
+    const waits = `in maintenance mode at ${address}`;
     if (!past.uncertain) return todo(waits, { found: observation, memory });
     unchangedSince = unchangedBefore ?? clock.monotonic();
     if (clock.monotonic() - unchangedSince < settleSpan) {
-      return blocked(isTold ? 'has its config; Talos begins' : 'was told to install earlier; watching whether it does');
+      return blocked(
+        isTold
+          ? 'config applied; waiting for the install to start'
+          : 'an earlier run applied the config; waiting to see whether the install starts',
+      );
     }
-    return todo(`${waits}, and did not take the config`, { found: observation, memory, untouched: true });
+    return todo(`${waits}; the config had no effect`, { found: observation, memory, untouched: true });
   };
 
   const checkConfigured = (observation: TalosObservation, past: StepPast): Verdict<never> => {
     const { stage, bootMark, systemDisk, disks, version, image } = observation;
     const isSameBoot = decodeMachinePast(past).bootMark === bootMark;
-    // Talos goes on from its install by a reboot, and only without one it boots.
-    if (isSameBoot && stage === 'booting') return blocked(`installs nothing: ${takesItselfForInstalled(name)}`);
+    // Talos always reboots after an install, so reaching the booting stage in the same boot means that it skipped the
+    // install.
+    if (isSameBoot && stage === 'booting') return blocked(`not installing: ${takesItselfForInstalled(name)}`);
     if (stage === 'installing' || isSameBoot) return installing(observation);
     if (stage !== 'booting' && stage !== 'running') return blocked(stage);
     const disk = disks.find((one) => one.name === systemDisk);
-    if (disk === undefined) return blocked('answers, but does not know its system disk yet');
+    if (disk === undefined) return blocked('reachable, but reports no system disk yet');
     const resolution = resolveDisk(entry.disk, disks);
     const expected =
-      approved ?? (resolution.kind === 'one' ? resolution.id : `the one disk of its selector (${resolution.kind})`);
+      approved ?? (resolution.kind === 'one' ? resolution.id : `the disk matching its selector (${resolution.kind})`);
     const actual = idOf(disk, disks) ?? disk.path;
     if (actual !== expected) throw wrongSystemDisk({ name, expected, actual });
     if (version !== talosVersion) throw wrongVersion({ name, expected: talosVersion, actual: version });
-    // What a machine does not tell is not held against it; what it tells has to be what was asked for.
+    // A machine that reports no schematic is accepted. One that reports a schematic must have the requested one.
     if (schematic !== undefined && image !== undefined && compareSchematic(image, schematic).kind !== 'same') {
       throw wrongSchematic({ name, expected: schematic, actual: image.schematic });
     }

@@ -8,7 +8,7 @@ const never: StepPast = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 const layers = platformLayers(rackWith({}));
 
-/** A cluster that has what is applied, and these Kustomizations; everything in it says that it is ready. */
+/** A fake cluster with the applied objects and these Kustomizations, all of them ready. */
 function cluster(isFollowed: boolean, kustomizations: readonly string[] = []) {
   const applied: KubeObject[] = [];
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
@@ -25,13 +25,13 @@ function cluster(isFollowed: boolean, kustomizations: readonly string[] = []) {
 }
 
 describe('installPlatform', () => {
-  it('has each layer after all that it needs', () => {
+  it('orders each layer after its dependencies', () => {
     const { step } = cluster(false);
     expect(step('cilium').after).toEqual(['flux']);
     expect(step('linstor').after).toEqual(['flux', 'platform/cert-manager-config', 'platform/snapshot-controller']);
   });
 
-  it('applies a layer where Flux follows no source, and believes what a read shows', async () => {
+  it('applies a layer when there is no Flux source, and verifies it by reading', async () => {
     const { step, applied } = cluster(false);
     const cilium = step('cilium');
     expect(await cilium.check(never, signal)).toMatchObject({ kind: 'todo' });
@@ -40,7 +40,7 @@ describe('installPlatform', () => {
     expect(await cilium.check({ ...never, uncertain: true }, signal)).toEqual({ kind: 'done' });
   });
 
-  it('applies nothing beside a source, and says what is not committed', async () => {
+  it('applies nothing when there is a Flux source, and reports what is not committed', async () => {
     const { step } = cluster(true);
     expect(step('cilium').apply).toBeUndefined();
     expect(await step('cilium').check(never, signal)).toMatchObject({
@@ -49,7 +49,7 @@ describe('installPlatform', () => {
     });
   });
 
-  it('is done beside a source when Kustomization and objects are ready', async () => {
+  it('is done with a Flux source when the Kustomization and its objects are ready', async () => {
     const { step } = cluster(true, ['cilium']);
     expect(await step('cilium').check(never, signal)).toEqual({ kind: 'done' });
   });

@@ -8,20 +8,20 @@ import { applyObjects } from './apply-objects.ts';
 export interface InstallPlatform {
   readonly kube: UseKube;
   readonly layers: readonly Layer[];
-  /** Flux has them from its source. Otherwise they are applied here once, and belong to the operator from then on. */
+  /** Flux reconciles the layers from its source. Otherwise they are applied once and then belong to the operator. */
   readonly isFollowed: boolean;
   readonly after: readonly string[];
 }
 
-/** Each layer of the platform, ready before those that need it. */
+/** One step per platform layer. Each layer is ready before those that depend on it start. */
 export function installPlatform({ kube, layers, isFollowed, after }: InstallPlatform): Plan {
   return layers.map((layer): Step => {
     const { id, component, objects, needs } = layer;
     const { apply, ...step } = applyObjects({
       id: platformStepId(id),
-      title: id === component.id ? component.title : `${component.title}: what it is to do`,
+      title: id === component.id ? `Install ${component.title}` : `Configure ${component.title}`,
       after: [...after, ...needs.map(platformStepId)],
-      // A release may take as long, and is tried again.
+      // Twice the component's own timeout, because a release is retried.
       timeout: minutes(2 * (component.minutes ?? 10)),
       kube,
       objects,

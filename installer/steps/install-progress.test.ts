@@ -8,7 +8,7 @@ const observation = (mode: 'configured' | 'maintenance', bootMark = 'b1') =>
 const bytes = (text: string) => new TextEncoder().encode(text);
 const { signal } = new AbortController();
 
-/** A machine whose log is given piece by piece, and ends as it does when the machine reboots. */
+/** A machine whose log arrives in chunks and ends as it does on a reboot. */
 function machine(log: readonly string[]) {
   let opened = 0;
   const over: Promise<unknown>[] = [];
@@ -27,7 +27,7 @@ function machine(log: readonly string[]) {
 }
 
 describe('installProgress', () => {
-  it('tells what a machine does while it installs, and listens once for each boot', async () => {
+  it('reports the current install task, and opens the log once per boot', async () => {
     const { connect, opened, over } = machine(['[talos] pulling image r/inst', 'aller:v1: starting...\n']);
     const progress = installProgress({ connect });
     expect(progress.follow(observation('configured')).now).toBeUndefined();
@@ -39,7 +39,7 @@ describe('installProgress', () => {
     expect(opened()).toBe(2);
   });
 
-  it('keeps the last words for when the machine is back with an empty log', async () => {
+  it('keeps the last lines for when the machine returns with an empty log', async () => {
     const { connect, over } = machine([
       ...Array.from({ length: 40 }, (_, index) => `line ${index}\n`),
       'no space left\n',
@@ -52,14 +52,14 @@ describe('installProgress', () => {
     expect(words.at(-1)).toBe('no space left');
   });
 
-  it('shows the log of the boot that is, when nobody could listen before', async () => {
+  it("shows the current boot's log when the previous one was not followed", async () => {
     const { connect } = machine(['talos: no config, maintenance mode\n']);
     expect(await installProgress({ connect }).lastWords(observation('maintenance'), signal)).toEqual([
       'talos: no config, maintenance mode',
     ]);
   });
 
-  it('has nothing to show where Talos shows no log, or nobody answers', async () => {
+  it('returns nothing when Talos provides no log or is unreachable', async () => {
     const notSupported = new Fault({
       code: 'talos/not-supported',
       kind: 'operator',

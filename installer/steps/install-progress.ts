@@ -2,25 +2,25 @@ import { Fault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import { type TalosClient, WorkLog } from '../../talos/index.ts';
 
-/** What a machine says of its work while it is installed and comes up, and what it said last when its install has failed. */
+/** Follows a machine's log during its install, for progress and for the last lines before a failure. */
 export interface InstallProgress {
-  /** Begins to listen, once for each boot, and gives what was heard of it so far; it goes on by itself. */
+  /** Starts following the log in the background, once per boot, and returns what has been read so far. */
   follow(observation: TalosObservation): WorkLog;
-  /** Of the boot that was listened to last. */
+  /** The log of the boot that was followed last. */
   readonly heard: WorkLog;
-  /** The last lines before the install broke off; of the log of the boot after it when nobody could listen before. */
+  /** The last lines before the install failed or, if that boot was not followed, those of the next boot. */
   lastWords(observation: TalosObservation, signal: AbortSignal): Promise<readonly string[]>;
 }
 
 export interface InstallProgressOptions {
-  /** With our keys, or to the machine in maintenance mode that was observed. */
+  /** Connects with the cluster credentials, or to the observed machine in maintenance mode. */
   readonly connect: (observation: TalosObservation) => Promise<Pick<TalosClient, 'dmesg' | 'close'> | undefined>;
 }
 
 /**
- * Listens to a machine that installs itself. From Talos 1.13 on a control plane answers holders of our keys while it does;
- * 1.11 and 1.12 are silent until they have rebooted, and so is every worker until a control plane has signed its
- * certificate. The reboot after a failed install takes the log with it, so it is kept while it is there to be heard.
+ * Follows the kernel log of an installing machine. From Talos 1.13, a control plane accepts authenticated clients
+ * during the install. 1.11 and 1.12 are unreachable until they reboot, as is every worker until a control plane has
+ * signed its certificate. The reboot after a failed install clears the log, so it is captured while it is available.
  */
 export function installProgress({ connect }: InstallProgressOptions): InstallProgress {
   let followed: string | undefined;
@@ -41,7 +41,7 @@ export function installProgress({ connect }: InstallProgressOptions): InstallPro
       if (observation.mode === 'configured' && followed !== observation.bootMark) {
         followed = observation.bootMark;
         heard = new WorkLog();
-        // Ends with the connection, which the reboot at the end of every install takes away. What cannot be heard is missed.
+        // The stream ends with an error at the reboot that follows every install. Missing log lines are acceptable.
         void listen(observation, heard).catch(() => undefined);
       }
       return heard;
@@ -58,7 +58,7 @@ export function installProgress({ connect }: InstallProgressOptions): InstallPro
         await log.listen(client.dmesg({}, { signal }));
         return log.lastWords;
       } catch (thrown) {
-        // Talos before 1.13 shows no log in maintenance mode.
+        // Talos before 1.13 provides no log in maintenance mode.
         if (thrown instanceof Fault) return [];
         throw thrown;
       } finally {

@@ -3,10 +3,10 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isEverConnected, type StaticPod, type TalosService, type Vitals } from '../../talos/index.ts';
 
 /**
- * Conditions of Talos that are still to come true, in its words. Not among them: whether Kubernetes calls the node Ready,
- * which is asked of Kubernetes itself, so that a node without a pod network, or one that is cordoned, holds up nothing;
- * a way out of a network that has none, where Talos is too old to be told how to do without; and, until Flux has brought the pod
- * network, pods that need one.
+ * Returns the unmet Talos conditions, in Talos' own words, except:
+ * - `nodeReady`, which is read from Kubernetes, so a node that is cordoned or has no CNI does not block;
+ * - connectivity, if the network has no gateway and Talos is too old for a custom probe;
+ * - static pods that need the CNI, until Flux has installed it.
  */
 export function unmetOf({ unmetConditions }: TalosObservation, spec: RackSpec): readonly string[] {
   return unmetConditions.flatMap((condition) => {
@@ -22,18 +22,19 @@ export function unmetOf({ unmetConditions }: TalosObservation, spec: RackSpec): 
   });
 }
 
-/** What is wrong with what runs on a machine, in words; nothing when all is well. */
+/** Describes the problems of a machine's services, static pods and diagnostics. Empty if it is healthy. */
 export function problemsOf(
   { services, kubeletPull, staticPods, diagnostics }: Vitals,
   { role }: Pick<MachineSpec, 'role'>,
   spec: RackSpec,
 ): readonly string[] {
-  // Talos makes the API server's first, once etcd is healthy: while that is not there or not ready, the others are still to come.
+  // Talos creates the API server pod first, once etcd is healthy. Until it exists and is ready, the others are still to
+  // come.
   const isComplete = role === 'worker' || staticPods.some(({ name }) => name === apiServer);
   return [
     ...serviceProblems(services, role),
     ...(kubeletPull === undefined ? [] : [`kubelet ${kubeletPull}`]),
-    ...(isComplete ? [] : [`${apiServer} is still to be started`]),
+    ...(isComplete ? [] : [`${apiServer} has not started yet`]),
     ...staticPods
       .filter(({ name }) => hasPodNetwork(spec) || isOfControlPlane(name))
       .flatMap(({ name, problem }: StaticPod) => (problem === undefined ? [] : [`${name} ${problem}`])),
@@ -41,12 +42,12 @@ export function problemsOf(
   ];
 }
 
-/** Flux brings one later; then pods on the network of their host are all that can run. */
+/** False if Flux installs the CNI later. Until then, only host-network pods can run. */
 const hasPodNetwork = ({ cluster }: RackSpec): boolean => cluster.cni !== 'none';
 
 const apiServer = 'kube-system/kube-apiserver';
 
-/** The API server and its like, which run on the network of their host. */
+/** Whether a static pod is a control plane component. These use the host network. */
 const isOfControlPlane = (name: string): boolean => name.startsWith('kube-system/kube-');
 
 const required = {
@@ -55,8 +56,8 @@ const required = {
 } as const;
 
 /**
- * Services that every machine of the role needs have to run. Others, such as one of an extension, may wait for a config that
- * comes much later, and only count when they have failed or call themselves unhealthy.
+ * The services that the role requires must be running. Others, such as extension services, may wait for config that
+ * comes much later, and count only if they have failed or are unhealthy.
  */
 function serviceProblems(services: readonly TalosService[], role: MachineSpec['role']): string[] {
   const missing = required[role].filter((id) => !services.some((service) => service.id === id));

@@ -10,7 +10,7 @@ describe('keepSecrets', () => {
   const step = (exists: boolean) =>
     keepSecrets({ path: '/state/secrets.age', exists: async () => exists, mint: async () => undefined });
 
-  it('mints them when there are none, also after a crash in the middle', async () => {
+  it('generates secrets when there are none, also after a crash', async () => {
     expect(await step(false).check(never, signal)).toMatchObject({ kind: 'todo' });
     expect(await step(false).check({ ...never, uncertain: true }, signal)).toMatchObject({
       kind: 'todo',
@@ -19,7 +19,7 @@ describe('keepSecrets', () => {
     expect(await step(true).check(never, signal)).toEqual({ kind: 'done' });
   });
 
-  it('never mints new ones for a cluster that had some', async () => {
+  it('never regenerates the secrets of a cluster that had some', async () => {
     await expect(step(false).check({ uncertain: false, confirmed: true }, signal)).rejects.toMatchObject({
       code: 'installer/secrets-lost',
       exitCode: 3,
@@ -47,9 +47,9 @@ describe('writeAccessFile', () => {
   }
 
   it.each([
-    ['it is not there', undefined, 0o600],
-    ['others may read it', 'ours', 0o644],
-  ])('writes the file, for its owner alone, when %s', async (_why, text, mode) => {
+    ['it does not exist', undefined, 0o600],
+    ['it is readable by other users', 'ours', 0o644],
+  ])('writes the file with mode 0600 when %s', async (_why, text, mode) => {
     const { files, step, written } = desk(text, mode);
     expect(await step.check(never, signal)).toMatchObject({ kind: 'todo' });
     await step.apply!(undefined, signal);
@@ -59,7 +59,7 @@ describe('writeAccessFile', () => {
     expect(await step.check(never, signal)).toEqual({ kind: 'done' });
   });
 
-  it('writes over what it wrote before, and never over a file of somebody else', async () => {
+  it('overwrites its own file, but never a foreign one', async () => {
     expect(await desk('theirs').step.check({ ...never, confirmed: true }, signal)).toMatchObject({ kind: 'todo' });
     await expect(desk('theirs').step.check(never, signal)).rejects.toMatchObject({ code: 'installer/file-in-the-way' });
   });

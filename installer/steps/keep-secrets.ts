@@ -3,24 +3,24 @@ import { minutes } from '../../core/values/millis.ts';
 import { secretsLost } from '../../rack/memory/sealed/secrets-faults.ts';
 
 export interface KeepSecrets {
-  /** Whether the sealed file is there and opens. */
+  /** Whether the encrypted secrets file exists and can be decrypted. */
   readonly exists: (signal: AbortSignal) => Promise<boolean>;
   readonly mint: (signal: AbortSignal) => Promise<void>;
   readonly path: string;
 }
 
-/** The cluster's keys: minted once, whole or not at all, since the file appears in one piece. */
+/** Generates the cluster secrets once. The file is written atomically, so they are complete or absent. */
 export function keepSecrets({ exists, mint, path }: KeepSecrets): Step {
   return {
     id: 'secrets',
-    title: 'Mint the keys of the cluster',
+    title: 'Generate cluster secrets (PKI and tokens)',
     after: [],
     timeout: minutes(2),
     once: true,
     async check(past, signal) {
       if (await exists(signal)) return done;
       if (past.confirmed) throw secretsLost({ path });
-      return signal.aborted ? blocked('leaving') : todo('there are none yet', { untouched: true });
+      return signal.aborted ? blocked('interrupted') : todo('no secrets yet', { untouched: true });
     },
     apply: (_found, signal) => mint(signal),
   };

@@ -10,7 +10,7 @@ const past = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 
 describe('mendSettings', () => {
-  it('mends the one machine that an earlier version configured, without a reboot, and finds nothing more to do', async () => {
+  it('fixes only the machine that an earlier version configured, without a reboot, and is then done', async () => {
     const configs = new Map(
       (['controlplane', 'worker'] as const).map((role) => {
         const request = exampleRequest(role, spec);
@@ -43,12 +43,12 @@ describe('mendSettings', () => {
     await applyStep(step);
     expect(sent).toEqual(['node-1 kept', 'node-1 NO_REBOOT']);
     expect(told).toEqual([
-      'node-1: etcd listens on the shared address only from its next boot on; boot it again when it suits you.',
+      'node-1: etcd listens on the shared address only from its next boot on; reboot it when convenient.',
     ]);
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });
 
-  it('waits for a machine that does not show its config yet', async () => {
+  it('waits for a machine whose config is not available yet', async () => {
     const client = { cosiGet: async () => undefined } as unknown as TalosClient;
     const step = mendSettings({
       spec,

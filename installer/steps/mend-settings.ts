@@ -7,9 +7,9 @@ import { mendConfig, resourceKinds, type TalosClient } from '../../talos/index.t
 
 const configNotShown = defineFault<{ name: string }>('installer/config-not-shown', {
   kind: 'environment',
-  title: ({ name }) => `${name} does not show its config yet`,
+  title: ({ name }) => `The machine config of ${name} is not available yet`,
   state: () => 'Nothing was changed.',
-  remedy: ({ name }) => `Wait: ${name} shows it once it has read its disk.`,
+  remedy: ({ name }) => `Wait until ${name} has read its config from disk.`,
 });
 
 export interface MendSettings {
@@ -17,14 +17,14 @@ export interface MendSettings {
   readonly after: readonly string[];
   readonly keepConfig: KeepConfig;
   readonly talos: <T>(entry: MachineSpec, use: (client: SettingsClient) => Promise<T>) => Promise<T>;
-  /** What the operator should know of it, in words. */
+  /** Shows the operator a warning. */
   readonly tell: (remark: string) => void;
 }
 type SettingsClient = Pick<TalosClient, 'cosiGet' | 'applyConfiguration'>;
 
 /**
- * No machine has a setting that an earlier version of Rackwright got wrong. They are mended in the config that the machine has, one
- * machine after another and without a reboot; what etcd listens on changes with the next boot.
+ * Fixes known issues that earlier Rackwright versions left in machine configs. It patches the running config of one
+ * machine at a time, without a reboot. A change of etcd's listen addresses takes effect at the next boot.
  */
 export function mendSettings({ spec, after, talos, keepConfig, tell }: MendSettings): Step {
   const look = async (client: SettingsClient, machine: MachineSpec, signal: AbortSignal) => {
@@ -36,7 +36,7 @@ export function mendSettings({ spec, after, talos, keepConfig, tell }: MendSetti
   };
   return defineStep<readonly MachineSpec[]>({
     id: 'settings',
-    title: 'No machine has a setting that hurts it',
+    title: 'Check machine configs for known issues',
     after,
     timeout: minutes(10),
     async check(_past, signal) {
@@ -58,7 +58,7 @@ export function mendSettings({ spec, after, talos, keepConfig, tell }: MendSetti
           if (mended.length === 0) return;
           await keepConfig(entry.name, { config, running, isPart: true });
           await client.applyConfiguration({ config, mode: 'NO_REBOOT' }, { signal });
-          for (const remark of untilReboot) tell(`${entry.name}: ${remark}; boot it again when it suits you.`);
+          for (const remark of untilReboot) tell(`${entry.name}: ${remark}; reboot it when convenient.`);
         });
       }
     },

@@ -8,13 +8,13 @@ export interface WriteAccessFile {
   readonly path: string;
   readonly after: readonly string[];
   readonly files: Pick<Files, 'readText' | 'mode' | 'writeAtomically'>;
-  /** Whether a file's text belongs to this cluster: one of an earlier cluster of the same name does not. */
+  /** Whether the file is for this cluster, and not for an earlier cluster of the same name. */
   readonly isCurrent: (text: string) => Promise<boolean>;
   readonly make: (signal: AbortSignal) => Promise<string>;
   readonly onWritten: (path: string) => void;
 }
 
-/** A file that opens the cluster: readable by its owner alone, whole or not at all. */
+/** Writes a talosconfig or kubeconfig atomically, with mode 0600. */
 export function writeAccessFile({ what, path, after, files, isCurrent, make, onWritten }: WriteAccessFile): Step {
   return {
     id: what,
@@ -23,12 +23,12 @@ export function writeAccessFile({ what, path, after, files, isCurrent, make, onW
     timeout: minutes(5),
     async check(past) {
       const text = await files.readText(path);
-      if (text === undefined) return todo('it is not there');
+      if (text === undefined) return todo('does not exist');
       if (!(await isCurrent(text))) {
         if (!past.confirmed && !past.uncertain) throw fileInTheWay({ path });
-        return todo('it opens something else');
+        return todo('does not match this cluster');
       }
-      return (await files.mode(path)) === 0o600 ? done : todo('others may read it');
+      return (await files.mode(path)) === 0o600 ? done : todo('readable by other users');
     },
     async apply(_found, signal) {
       await files.writeAtomically(path, await make(signal), 0o600);

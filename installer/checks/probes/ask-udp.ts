@@ -3,16 +3,19 @@ import { seconds } from '../../../core/values/millis.ts';
 
 export interface UdpQuestion<Answer> {
   readonly to: Endpoint;
-  /** Made anew for each attempt. */
+  /** Builds the request. Called again for each attempt. */
   readonly encode: () => Uint8Array;
-  /** What an answer says; `undefined` for whatever is none. Only datagrams from where the question went are looked at. */
+  /**
+   * Decodes a response, or returns `undefined` for any other datagram. Only datagrams from the destination are passed
+   * to it.
+   */
   readonly decode: (bytes: Uint8Array) => Answer | undefined;
 }
 
 const patience = seconds(2);
 const attempts = 2;
 
-/** Asks once, and once more when nothing comes within 2 s; `undefined` when nobody answers. Never rejects. */
+/** Sends a UDP request and retries once after 2 s. Returns `undefined` if there is no response. Never rejects. */
 export async function askUdp<Answer>(
   { to, encode, decode }: UdpQuestion<Answer>,
   { network, clock }: { readonly network: Pick<Network, 'openUdp'>; readonly clock: Pick<Clock, 'sleep'> },

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { decodeDnsAnswer, encodeDnsQuery } from './dns-message.ts';
 
 describe('a DNS message', () => {
-  it('asks for the IPv4 addresses of a name', () => {
+  it('encodes a query for the A records of a name', () => {
     const hex = Buffer.from(encodeDnsQuery(0x1234, 'ghcr.io')).toString('hex');
     expect(hex).toBe('1234' + '0100' + '0001000000000000' + '0467686372' + '02696f' + '00' + '00010001');
   });
 
-  it('is read past other records, with names that point back', () => {
+  it('is decoded past other record types and compressed names', () => {
     const answer = [
       '1234' + '8180' + '0001000200000000' + '0467686372' + '02696f' + '00' + '00010001',
       'c00c' + '0005' + '0001' + '0000003c' + '0006' + '0378797ac00c',
@@ -19,7 +19,7 @@ describe('a DNS message', () => {
       expect(decodeDnsAnswer(Buffer.from(answer, 'hex').subarray(0, length))).toBeUndefined();
   });
 
-  it('is no answer when it is a question, or anything else', () => {
+  it('is not decoded as a response if it is a query or malformed', () => {
     expect(decodeDnsAnswer(encodeDnsQuery(1, 'a.b'))).toBeUndefined();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {

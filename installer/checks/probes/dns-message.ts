@@ -1,4 +1,4 @@
-/** A question for the IPv4 addresses of a name (RFC 1035, section 4.1), recursion desired. `id` has 16 bits. */
+/** Encodes a query for the A records of a name (RFC 1035, section 4.1), with recursion desired. `id` has 16 bits. */
 export function encodeDnsQuery(id: number, name: string): Uint8Array {
   const labels = name
     .split('.')
@@ -12,11 +12,11 @@ export interface DnsAnswer {
   readonly id: number;
   /** 0 is no error, 3 is NXDOMAIN. */
   readonly code: number;
-  /** Of the records of type A, in their order. */
+  /** The addresses of the A records, in order. */
   readonly addresses: readonly string[];
 }
 
-/** What an answer says; `undefined` for bytes that are no whole answer. */
+/** Decodes a response, or returns `undefined` if the bytes are not a complete response. */
 export function decodeDnsAnswer(bytes: Uint8Array): DnsAnswer | undefined {
   if (bytes.length < 12) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -41,7 +41,9 @@ export function decodeDnsAnswer(bytes: Uint8Array): DnsAnswer | undefined {
   return { id: view.getUint16(0), code: flags & 15, addresses };
 }
 
-/** The place after a name, which ends with an empty label or a pointer to the rest of it (RFC 1035, section 4.1.4). */
+/**
+ * Returns the offset after a name, which ends with an empty label or a compression pointer (RFC 1035, section 4.1.4).
+ */
 function skipName(bytes: Uint8Array, start: number): number | undefined {
   for (let at = start; at < bytes.length; ) {
     const length = bytes[at] ?? 0;

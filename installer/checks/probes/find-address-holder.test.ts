@@ -8,7 +8,7 @@ import { findAddressHolder } from './find-address-holder.ts';
 const head = 'IP address       HW type     Flags       HW address            Mask     Device\n';
 const mac = parseMac('52:54:00:99:00:10')!;
 
-/** What is found at 10.99.0.10, where the kernel remembers a machine for `remembered` seconds more. */
+/** Probes 10.99.0.10 while the kernel keeps an ARP entry for it for `remembered` more seconds. */
 async function find(remembered: number, knock: 'refused' | 'silent' = 'silent', expected = [mac].slice(1)) {
   const clock = new VirtualClock();
   const network = {
@@ -25,13 +25,13 @@ async function find(remembered: number, knock: 'refused' | 'silent' = 'silent', 
   return { answer, after: clock.monotonic() };
 }
 
-describe('who has an address', () => {
-  it('is nobody once the kernel has forgotten a machine that is silent, up to 53 seconds after its last word', async () => {
+describe('findAddressHolder', () => {
+  it('reports the address as free once a stale ARP entry expires, which takes up to 53 seconds', async () => {
     expect((await find(53)).answer).toEqual({ kind: 'nobody' });
     expect((await find(0)).answer).toEqual({ kind: 'nobody' });
   });
 
-  it('is a stranger at once who refuses a datagram, and else one whom the kernel does not forget', async () => {
+  it('reports an unknown host at once if it refuses a datagram, and otherwise if its ARP entry persists', async () => {
     const stranger = { kind: 'somebody', mac };
     const alive = await find(900, 'refused');
     expect(alive.answer).toEqual(stranger);
@@ -39,7 +39,7 @@ describe('who has an address', () => {
     expect((await find(900)).answer).toEqual(stranger);
   });
 
-  it('is at once whoever is expected there', async () => {
+  it('reports an expected host at once', async () => {
     const { answer, after } = await find(900, 'silent', [mac]);
     expect(answer).toEqual({ kind: 'somebody', mac });
     expect(after).toBeLessThan(seconds(1));

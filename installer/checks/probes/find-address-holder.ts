@@ -9,32 +9,33 @@ export interface HolderProbe {
   readonly files: Pick<Files, 'readText'>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
   readonly knockUdp: KnockUdp;
-  /** Interface in whose network the address is. */
+  /** The local interface on the address's network. */
   readonly interfaceName: string;
-  /** Whose answers are no surprise: they are believed at once, though they may be old. */
+  /** The MAC addresses that are expected to have the address. Their ARP entries are trusted at once, even if stale. */
   readonly expected: readonly MacAddress[];
-  /** For how long anybody else's entry may be an old one; `longestMemory` when left out. */
+  /** How long any other ARP entry may be stale. Default: `longestMemory`. */
   readonly memory?: Millis;
 }
 
-/** Where Linux keeps what ARP told it. */
+/** The Linux ARP table. */
 const arpTable = '/proc/net/arp';
-/** Nobody has to listen there: the datagram is only a reason for the kernel to ask who has the address. */
+/** Nothing needs to listen on this port: the datagram only makes the kernel send an ARP request. */
 const discardPort = 9;
 const lookEvery: Millis = millis(250);
-/** The kernel asks three times, a second apart. */
+/** The kernel sends three ARP requests, one second apart. */
 const silence: Millis = seconds(3.5);
 /**
- * An entry may be of one who has left. Linux believes it for up to 45 s after the last sign of life (net.ipv4.neigh.default:
- * 1.5 times base_reachable_time), uses it for 5 s more, asks three times, a second apart, and drops it then.
+ * How long a stale ARP entry can last. Linux trusts an entry for up to 45 s after the last confirmation
+ * (net.ipv4.neigh.default: 1.5 times base_reachable_time), uses it for 5 s more, probes three times one second apart,
+ * and then drops it.
  */
 const longestMemory: Millis = seconds(55);
-/** The same when the last sign of life is long ago. */
+/** The same limit for an entry whose last confirmation is long past. */
 export const shortMemory: Millis = seconds(9);
 
 /**
- * Who has an IPv4 address of our own network, whether it answers to anything or not: the kernel is made to ask by ARP, and
- * its table read. Asking does not disturb anybody. Never rejects.
+ * Finds the host that has an IPv4 address on the local network, even if it runs no service: triggers an ARP request and
+ * reads the kernel's table. The probe is harmless to other hosts. Never rejects.
  */
 export async function findAddressHolder(
   address: string,
@@ -48,14 +49,14 @@ export async function findAddressHolder(
     const range = parseIpv4Subnet(`${mine}/${prefixLength}`);
     return range !== undefined && value !== undefined && subnetContains(range, value);
   })?.address;
-  if (from === undefined) return { kind: 'unasked', why: `${interfaceName} is not in its network` };
+  if (from === undefined) return { kind: 'unasked', why: `${interfaceName} is not in the same subnet` };
   if (from === address) return { kind: 'ourselves' };
   if (address.startsWith('127.')) return { kind: 'unasked', why: 'the loopback interface has no ARP' };
 
   const begun = clock.monotonic();
   const socket = await network.openUdp({ address: from, port: 0, onMessage: () => undefined }).catch(() => undefined);
-  if (socket === undefined) return { kind: 'unasked', why: `nothing can be sent from ${from}` };
-  // Who refuses a datagram is there now.
+  if (socket === undefined) return { kind: 'unasked', why: `cannot send from ${from}` };
+  // An ICMP port-unreachable reply proves that the host is there now.
   const knock: { answer?: 'refused' | 'silent' } = {};
   const ended = new AbortController();
   void knockUdp({ address, port: discardPort }, 0, AbortSignal.any([signal, ended.signal])).then((answer) => {
@@ -65,7 +66,7 @@ export async function findAddressHolder(
     for (;;) {
       socket.send(new Uint8Array(), { address, port: discardPort });
       await clock.sleep(lookEvery, signal);
-      if (signal.aborted) return { kind: 'unasked', why: 'it was interrupted' };
+      if (signal.aborted) return { kind: 'unasked', why: 'the probe was interrupted' };
       const table = await files.readText(arpTable).catch(() => undefined);
       if (table === undefined) return { kind: 'unasked', why: `${arpTable} cannot be read` };
       const mac = neighbourIn(table, address);
@@ -80,7 +81,7 @@ export async function findAddressHolder(
   }
 }
 
-/** The hardware address of a complete entry (flag 0x2, ATF_COM) of Linux's ARP table. */
+/** Returns the MAC address of a complete entry (flag 0x2, ATF_COM) in the Linux ARP table. */
 function neighbourIn(table: string, address: string): MacAddress | undefined {
   for (const line of table.split('\n')) {
     const [ip, , flags, mac = ''] = line.split(/\s+/);

@@ -7,7 +7,7 @@ const { signal } = new AbortController();
 const address = '10.1.0.11';
 const root = (text: string, status = 200): HttpAnswer => ({ status, headers: {}, text });
 
-/** A management controller that says this to HTTPS, and this to the port of IPMI. */
+/** Probes a fake BMC with these responses over HTTPS and on the IPMI port. */
 const probe = async (https: HttpAnswer | 'silent', pong?: Uint8Array, from = address, port?: number) => {
   const asked: unknown[] = [];
   const answer = await probeBmc(
@@ -38,30 +38,30 @@ const probe = async (https: HttpAnswer | 'silent', pong?: Uint8Array, from = add
 const pong = Uint8Array.of(6, 0, 0xff, 6, 0, 0, 0x11, 0xbe, 0x40, 0, 0, 16);
 
 describe('probeBmc', () => {
-  it('reads the service root of Redfish, without credentials and whatever its certificate', async () => {
+  it('reads the Redfish service root without credentials or certificate verification', async () => {
     const { answer, asked } = await probe(root('{"RedfishVersion":"1.15.0"}'));
     expect(answer).toEqual({ kind: 'answers', address, why: 'Redfish 1.15.0' });
     expect(asked).toContainEqual({ method: 'GET', url: 'https://10.1.0.11/redfish/v1/', anyCertificate: true });
   });
 
-  it('asks at the port that the rack file names', async () => {
+  it('uses the port from the rack file', async () => {
     const { asked } = await probe(root('{"RedfishVersion":"1.15.0"}'), undefined, address, 8443);
     expect(asked).toContainEqual(expect.objectContaining({ url: 'https://10.1.0.11:8443/redfish/v1/' }));
   });
 
-  it('takes the answer to a presence ping of IPMI where there is no Redfish', async () => {
+  it('accepts an IPMI presence pong when there is no Redfish', async () => {
     const { answer, asked } = await probe(root('', 404), pong);
     expect(answer).toEqual({ kind: 'answers', address, why: 'IPMI; Redfish: status 404' });
     expect(asked).toContainEqual(['0600ff06000011be80000000', 623]);
   });
 
   it.each([
-    ['nothing at all', 'silent', undefined, address],
-    ['something else over HTTPS', root('<html>'), undefined, address],
+    ['no response', 'silent', undefined, address],
+    ['another HTTPS service', root('<html>'), undefined, address],
     ['JSON that is not Redfish', root('{}'), undefined, address],
-    ['another packet to the ping', 'silent', Uint8Array.of(6, 0, 0, 0, 0, 0, 0, 0, 1), address],
-    ['the answer of another host', 'silent', pong, '10.1.0.12'],
-  ] as const)('takes %s for silence', async (_what, https, ping, from) => {
+    ['a packet other than a pong', 'silent', Uint8Array.of(6, 0, 0, 0, 0, 0, 0, 0, 1), address],
+    ['a pong from another host', 'silent', pong, '10.1.0.12'],
+  ] as const)('treats %s as unreachable', async (_what, https, ping, from) => {
     const { answer } = await probe(https, ping, from);
     expect(answer).toMatchObject({
       kind: 'silent',

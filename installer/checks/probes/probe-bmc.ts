@@ -15,8 +15,8 @@ const presencePing = Uint8Array.of(0x06, 0, 0xff, 0x06, 0, 0, 0x11, 0xbe, 0x80, 
 const presencePong = 0x40;
 
 /**
- * Whether a management controller answers, without any credentials: to Redfish, whose service root everybody may read, or to a
- * presence ping of IPMI. Its certificate is not looked at: it is told nothing. Never rejects.
+ * Checks without credentials whether a BMC responds, either on the public Redfish service root or to an IPMI presence
+ * ping. The certificate is not verified, because nothing secret is sent. Never rejects.
  */
 export async function probeBmc(
   { address, through, port }: ManagementController,
@@ -42,9 +42,9 @@ async function askRedfish(
     const { status, text } = await askHttp({ method: 'GET', url, anyCertificate: true }, signal);
     if (status !== 200) return { why: `status ${status}` };
     const { RedfishVersion: version } = JSON.parse(text) as { RedfishVersion?: unknown };
-    return typeof version === 'string' ? { version, why: '' } : { why: 'its answer names no version' };
+    return typeof version === 'string' ? { version, why: '' } : { why: 'the response has no RedfishVersion' };
   } catch (thrown) {
-    return { why: thrown instanceof SyntaxError ? 'its answer is no JSON' : faultFrom(thrown).message };
+    return { why: thrown instanceof SyntaxError ? 'the response is not JSON' : faultFrom(thrown).message };
   }
 }
 

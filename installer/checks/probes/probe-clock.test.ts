@@ -9,11 +9,11 @@ import { decodeSntpAnswer, encodeSntpQuery } from './sntp-message.ts';
 
 const clock = new VirtualClock();
 const { signal } = new AbortController();
-/** As a machine without any way out said it. */
+/** The error from a real machine without an uplink. */
 const lost =
   'error querying NTP server "time.cloudflare.com": lookup time.cloudflare.com on 127.0.0.53:53: server misbehaving';
 
-/** A computer at 10.99.0.1, and a machine that is a minute ahead of it. */
+/** A computer at 10.99.0.1, and a machine whose clock is one minute ahead of it. */
 function site(isReached: boolean) {
   let open: UdpOptions | undefined;
   let answer: Uint8Array = new Uint8Array();
@@ -42,8 +42,8 @@ function site(isReached: boolean) {
   return { read, isOpen: () => open !== undefined };
 }
 
-describe('the clock of a machine', () => {
-  it('is told where no time server answers it, too: it is asked to compare itself with this computer', async () => {
+describe('readClock', () => {
+  it("compares the machine's clock with this computer when it reaches no NTP server", async () => {
     const { read, isOpen } = site(true);
     expect(await read()).toMatchObject({
       kind: 'told',
@@ -53,7 +53,7 @@ describe('the clock of a machine', () => {
     expect(isOpen()).toBe(false);
   });
 
-  it('is not known of a machine that does not reach us either', async () => {
+  it('reports the clock as unknown when the machine cannot reach this computer either', async () => {
     const { read, isOpen } = site(false);
     expect(await read()).toMatchObject({ kind: 'untold' });
     expect(isOpen()).toBe(false);

@@ -8,15 +8,15 @@ import { encodeSntpAnswer } from './sntp-message.ts';
 export interface ClockProbe {
   readonly clock: Pick<Clock, 'now'>;
   readonly network: Pick<Network, 'openUdp'>;
-  /** Of this computer in the network of the machine; absent when it has none there. */
+  /** This computer's address on the machine's network, if it has one. */
   readonly address: string | undefined;
 }
 
 const samples = 5;
 
 /**
- * Asks a machine's own Talos API how late it is there, which it tells in maintenance mode from v1.13 on, and how quickly
- * it answers. Never rejects.
+ * Reads a machine's clock and round-trip time through the Talos API. Talos reports the time in maintenance mode from
+ * v1.13. Never rejects.
  */
 export async function probeClock(
   { address, fingerprint = '' }: TalosObservation,
@@ -36,7 +36,7 @@ export async function probeClock(
   }
 }
 
-/** In milliseconds. The quickest says most: what took longer waited for something else. */
+/** Returns the lowest round-trip time in milliseconds. Slower samples include unrelated delays. */
 async function quickestAnswer(client: TalosClient, { clock }: ClockProbe, signal: AbortSignal): Promise<number> {
   let quickest = Infinity;
   for (let count = 0; count < samples; count += 1) {
@@ -48,8 +48,8 @@ async function quickestAnswer(client: TalosClient, { clock }: ClockProbe, signal
 }
 
 /**
- * Talos tells its clock only together with what a time server says, and fails without one. A machine that reaches none is
- * therefore asked to compare itself with us.
+ * Reads a machine's clock. Talos reports it only together with an NTP server's time, and fails without one. If the
+ * machine reaches no server, it is pointed at a temporary one on this computer.
  */
 export async function readClock(
   client: Pick<TalosClient, 'time'>,
@@ -74,7 +74,10 @@ export async function readClock(
   }
 }
 
-/** The machine asks the time server before it answers, so the answer may be late; it is asked once, to be kind to that. */
+/**
+ * Takes one sample of the clock offset. The machine queries the NTP server before it responds, so the response may be
+ * late; a single sample avoids loading that server.
+ */
 async function compare(
   client: Pick<TalosClient, 'time'>,
   other: string | undefined,
@@ -93,7 +96,7 @@ async function compare(
   };
 }
 
-/** Answers with the time of this computer, for as long as it is open. */
+/** Serves this computer's time over SNTP until it is closed. */
 async function openTimeServer({ clock, network, address }: ClockProbe) {
   if (address === undefined) return undefined;
   const socket = await network.openUdp({

@@ -7,13 +7,13 @@ export interface DnsProbe {
   readonly network: Pick<Network, 'openUdp'>;
   readonly clock: Pick<Clock, 'sleep'>;
   readonly random: Random;
-  /** 53 when left out. */
+  /** Default: 53. */
   readonly port?: number;
 }
 
 /**
- * Asks a name server for a name, and for one that nobody may have (RFC 6761 reserves .invalid): one that knows it makes
- * every mistyped name an address. Never rejects.
+ * Queries a DNS server for a name, and for one that cannot exist (RFC 6761 reserves .invalid). A server that resolves
+ * the latter has a wildcard record, which gives every mistyped name an address. Never rejects.
  */
 export async function probeDns(
   server: string,

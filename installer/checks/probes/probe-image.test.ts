@@ -27,12 +27,12 @@ function registry(answers: Record<string, Partial<HttpAnswer>>) {
 const at = (base: string) => `HEAD ${base}/siderolabs/installer/manifests/v1.13.9`;
 
 describe('probeImage', () => {
-  it('asks the registry of the image, and tells its digest', async () => {
+  it("queries the image's registry and returns the digest", async () => {
     const { ask } = registry({ [at('https://ghcr.io/v2')]: { headers: { 'docker-content-digest': 'sha256:1' } } });
     expect(await probeImage(image, undefined, ask, never)).toEqual({ kind: 'there', digest: 'sha256:1' });
   });
 
-  it('fetches the token that everybody gets, and asks again with it', async () => {
+  it('fetches an anonymous token and retries with it', async () => {
     const challenge =
       'Bearer realm="https://ghcr.io/token",service="ghcr.io",scope="repository:siderolabs/installer:pull"';
     const { ask, asked } = registry({
@@ -42,21 +42,21 @@ describe('probeImage', () => {
       },
       [`${at('https://ghcr.io/v2')} Bearer t`]: { status: 404 },
     });
-    expect(await probeImage(image, undefined, ask, never)).toEqual({ kind: 'missing', says: 'ghcr.io answers 404' });
+    expect(await probeImage(image, undefined, ask, never)).toEqual({ kind: 'missing', says: 'ghcr.io returned 404' });
     expect(asked).toHaveLength(3);
   });
 
   it.each([
-    ['nobody answers', {}, /is silent/],
-    ['it is refused', { status: 403 }, /ghcr.io answers 403/],
+    ['the registry is unreachable', {}, /is silent/],
+    ['access is denied', { status: 403 }, /ghcr.io returned 403/],
     ['the challenge is not understood', { status: 401, headers: { 'www-authenticate': 'Basic realm="x"' } }, /401/],
-  ])('does not know when %s', async (_what, answer, why) => {
+  ])('is inconclusive when %s', async (_what, answer, why) => {
     const { ask } = registry(Object.keys(answer).length === 0 ? {} : { [at('https://ghcr.io/v2')]: answer });
     const found = await probeImage(image, undefined, ask, never);
     expect(found).toMatchObject({ kind: 'unasked', why: expect.stringMatching(why) as string });
   });
 
-  it('asks mirrors first, and the registry itself only where that is allowed', async () => {
+  it('queries mirrors first, and the upstream registry only if fallback is allowed', async () => {
     const mirrors = (fallback: boolean) => ({
       mirrors: { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000'], fallback } },
     });
@@ -70,7 +70,7 @@ describe('probeImage', () => {
 });
 
 describe('firstHostOf', () => {
-  it('is the host that a machine asks first, be it a mirror of all registries', () => {
+  it('is the first host that a machine queries, including a wildcard mirror', () => {
     const mirror = { endpoints: ['http://10.99.0.1:5000'], fallback: false };
     expect(firstHostOf(image, undefined)).toBe('ghcr.io');
     expect(firstHostOf(image, { mirrors: { '*': mirror } })).toBe('10.99.0.1');
@@ -86,7 +86,7 @@ describe('parseReference', () => {
     ['siderolabs/installer', 'docker.io', 'siderolabs/installer', 'latest'],
     ['alpine:3', 'docker.io', 'library/alpine', '3'],
     ['r.io/a:v1@sha256:ab', 'r.io', 'a', 'sha256:ab'],
-  ])('takes %s apart', (text, host, repository, version) => {
+  ])('parses %s', (text, host, repository, version) => {
     expect(parseReference(text)).toEqual({ host, repository, version });
   });
 });

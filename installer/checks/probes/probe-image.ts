@@ -4,7 +4,7 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseChallenge, parseToken } from '../../artifact/registry-challenge.ts';
 import type { ImageAnswer } from './probes.ts';
 
-/** What registries serve a tag or digest as. */
+/** The manifest media types that registries serve for a tag or digest. */
 export const anyManifest = [
   'application/vnd.oci.image.index.v1+json',
   'application/vnd.oci.image.manifest.v1+json',
@@ -13,9 +13,9 @@ export const anyManifest = [
 ].join(', ');
 
 /**
- * Asks where a machine would ask, mirrors first, whether an image is there (OCI distribution, section "Checking if content
- * exists in the registry"). Only an answer counts: that this computer has no way there says nothing of the machines.
- * Never rejects.
+ * Checks whether an image exists where a machine would pull it, mirrors first (OCI distribution spec, "Checking if
+ * content exists in the registry"). Only a response counts: a registry that this computer cannot reach may still be
+ * reachable from the machines. Never rejects.
  */
 export async function probeImage(
   reference: string,
@@ -24,7 +24,7 @@ export async function probeImage(
   signal: AbortSignal,
 ): Promise<ImageAnswer> {
   const { host, repository, version } = parseReference(reference);
-  let last: ImageAnswer = { kind: 'unasked', why: 'no registry is allowed to be asked' };
+  let last: ImageAnswer = { kind: 'unasked', why: 'no registry endpoint is allowed' };
   for (const base of placesOf(host, registries)) {
     last = await probeAt(`${base}/${repository}/manifests/${version}`, ask, signal).catch((thrown: unknown) => ({
       kind: 'unasked' as const,
@@ -35,7 +35,7 @@ export async function probeImage(
   return last;
 }
 
-/** `ghcr.io/siderolabs/installer:v1.13.9` in its parts; without a host it is Docker Hub's. */
+/** Splits a reference such as `ghcr.io/siderolabs/installer:v1.13.9`. The default host is Docker Hub. */
 export function parseReference(reference: string): { host: string; repository: string; version: string } {
   const [, path = '', tag = 'latest', digest] = /^(.*?)(?::([\w.-]+))?(?:@(.+))?$/.exec(reference) ?? [];
   const [first = '', ...rest] = path.split('/');
@@ -47,7 +47,10 @@ export function parseReference(reference: string): { host: string; repository: s
   };
 }
 
-/** Whose name a machine has to know to fetch an image: the host that it asks first, which may be an address. */
+/**
+ * Returns the first host that a machine contacts to pull an image, and so must be able to resolve. It may be an IP
+ * address.
+ */
 export function firstHostOf(reference: string, registries: RackSpec['registries']): string {
   const [place = ''] = placesOf(parseReference(reference).host, registries);
   return URL.parse(place)?.hostname ?? '';
@@ -71,11 +74,11 @@ async function probeAt(url: string, ask: AskHttp, signal: AbortSignal): Promise<
   const answer = token === undefined ? first : await head({ authorization: `Bearer ${token}` });
   const digest = answer.headers['docker-content-digest'];
   if (answer.status === 200) return { kind: 'there', ...(digest === undefined ? {} : { digest }) };
-  if (answer.status === 404) return { kind: 'missing', says: `${new URL(url).host} answers 404` };
-  return { kind: 'unasked', why: `${new URL(url).host} answers ${answer.status}` };
+  if (answer.status === 404) return { kind: 'missing', says: `${new URL(url).host} returned 404` };
+  return { kind: 'unasked', why: `${new URL(url).host} returned ${answer.status}` };
 }
 
-/** What a registry hands to everybody who asks. */
+/** Fetches the registry's anonymous token. */
 async function tokenFor({ headers }: HttpAnswer, ask: AskHttp, signal: AbortSignal): Promise<string | undefined> {
   const url = parseChallenge(headers['www-authenticate']);
   if (url === undefined) return undefined;

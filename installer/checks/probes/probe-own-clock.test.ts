@@ -10,7 +10,7 @@ import { decodeSntpAnswer, encodeSntpQuery } from './sntp-message.ts';
 const from1900 = 2_208_988_800;
 const { signal } = new AbortController();
 
-/** A time server whose clock is so many milliseconds ahead; the first byte and the stratum as given. */
+/** A fake NTP server with this clock offset in milliseconds, first byte and stratum. */
 const answerTo = (query: Uint8Array, ahead: number, header = 0x24, stratum = 2) => {
   const bytes = new Uint8Array(48);
   const view = new DataView(bytes.buffer);
@@ -52,7 +52,7 @@ const probe = (port: number, isSynchronized?: boolean, timeServers = ['127.0.0.1
   );
 
 describe('probeOwnClock', () => {
-  it.each([60_000, -60_000])('tells how far a time server is ahead of us: %d ms', async (ahead) => {
+  it.each([60_000, -60_000])('measures the offset of an NTP server: %d ms', async (ahead) => {
     const port = await serve((query) => answerTo(query, ahead));
     const { servers, isSynchronized } = await probe(port, true);
     expect(isSynchronized).toBe(true);
@@ -60,7 +60,7 @@ describe('probeOwnClock', () => {
     expect(Math.abs((servers[0]?.aheadOfServer ?? 0) + ahead)).toBeLessThan(1000);
   });
 
-  it('takes a server that is not synchronised itself, refuses, or answers another question for silent', async () => {
+  it('ignores a server that is unsynchronized, refuses, or responds to another request', async () => {
     const of = [
       (query: Uint8Array) => answerTo(query, 0, 0xe4),
       (query: Uint8Array) => answerTo(query, 0, 0x24, 0),
@@ -77,14 +77,14 @@ describe('probeOwnClock', () => {
     }
   });
 
-  it('tells what the system says when there is nobody to ask, also for a name that nobody resolves', async () => {
+  it("reports the operating system's status when there is no server or its name does not resolve", async () => {
     expect(await probe(9, false, [])).toEqual({ isSynchronized: false, servers: [] });
     expect(await probe(9, undefined, ['ntp.example'])).toEqual({ servers: [{ server: 'ntp.example' }] });
   });
 });
 
-describe('the messages of SNTP', () => {
-  it('ask with a mark that only the answer can bring back, and read times on both sides of 2036', () => {
+describe('SNTP messages', () => {
+  it('carry a cookie that the response echoes, and decode times before and after 2036', () => {
     const query = encodeSntpQuery(Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8));
     expect([query.byteLength, query[0]]).toEqual([48, 0x23]);
     const answer = answerTo(query, 0);

@@ -11,13 +11,13 @@ export interface OwnClockProbe {
   readonly clock: Pick<Clock, 'now' | 'sleep'>;
   readonly random: Random;
   readonly host: HostClock;
-  /** 123 when left out. */
+  /** Default: 123. */
   readonly port?: number;
 }
 
 /**
- * How right the clock of this computer is: by the time servers of the rack file, which its machines will use, and by what the
- * system says of it. Never rejects.
+ * Measures this computer's clock against the rack file's NTP servers, which the machines will use, and reads the
+ * operating system's synchronization status. Never rejects.
  */
 export async function probeOwnClock(
   { network: { timeServers, nameservers } }: Pick<RackSpec, 'network'>,
@@ -50,13 +50,16 @@ async function addressOf(
   return undefined;
 }
 
-/** In milliseconds; `undefined` for a server that does not answer, or does not know the time itself. */
+/**
+ * Measures the offset and round-trip time in milliseconds. Returns `undefined` if the server is unreachable or
+ * unsynchronized.
+ */
 async function askTime(
   address: string,
   { clock, random, port = 123, network }: OwnClockProbe,
   signal: AbortSignal,
 ): Promise<{ readonly aheadOfServer: number; readonly roundTrip: number } | undefined> {
-  // A new one each time: the late answer to an earlier question would tell a wrong time.
+  // Use a new cookie for each attempt, because a late response to an earlier one would give a wrong offset.
   let cookie: Uint8Array = new Uint8Array();
   let sentAt = 0;
   const encode = () => {

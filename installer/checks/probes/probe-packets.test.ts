@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { probePackets } from './probe-packets.ts';
 
 const { signal } = new AbortController();
-/** A way that carries packets of so many bytes, headers and all. */
+/** A network path with this MTU. */
 const probe = (carries: number, wantedBytes: number, mtuBytes = 9000) => {
   const sizes: number[] = [];
   const link = { name: 'eth1', ipv4: [], mtuBytes };
@@ -14,16 +14,16 @@ const probe = (carries: number, wantedBytes: number, mtuBytes = 9000) => {
 };
 
 describe('probePackets', () => {
-  it('tells that a packet of the size gets through', async () => {
+  it('reports that a packet of the given size gets through', async () => {
     expect(await probe(9000, 9000)).toEqual({ answer: { kind: 'through', sizeBytes: 9000 }, sizes: [0, 8972] });
   });
 
-  it('tells that only small ones do, after that was so three times', async () => {
+  it('reports loss after three attempts in which only small packets get through', async () => {
     const sizes = [0, 1472, 0, 1472, 0, 1472, 0];
     expect(await probe(1400, 1500)).toEqual({ answer: { kind: 'lost', sizeBytes: 1500 }, sizes });
   });
 
-  it('does not take a refusal that somebody else was given for a packet that was lost', async () => {
+  it('does not mistake a rate-limited ICMP reply for a lost packet', async () => {
     const link = { name: 'eth1', ipv4: [], mtuBytes: 1500 };
     const answers = ['refused', 'silent', 'refused', 'refused'] as const;
     let asked = 0;
@@ -32,11 +32,11 @@ describe('probePackets', () => {
     expect(answer).toEqual({ kind: 'through', sizeBytes: 1500 });
   });
 
-  it('tries no more than the interface of this computer sends in one piece', async () => {
+  it('tests no size above the MTU of the local interface', async () => {
     expect((await probe(9000, 9000, 1500)).answer).toEqual({ kind: 'through', sizeBytes: 1500 });
   });
 
-  it('says nothing of a machine that refuses no datagrams, nor without knowing what leaves in one piece', async () => {
+  it('is inconclusive if the machine sends no ICMP replies or the local MTU is unknown', async () => {
     expect((await probe(0, 1500)).answer).toMatchObject({ kind: 'unasked' });
     const link = { name: 'eth1', ipv4: [] };
     const knockUdp = async () => 'refused' as const;

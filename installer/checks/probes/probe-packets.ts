@@ -1,17 +1,18 @@
 import type { KnockUdp, NetworkInterface } from '../../../core/ports.ts';
 import type { PacketAnswer } from './probes.ts';
 
-/** Headers of IPv4 without options and of UDP. */
+/** The IPv4 header without options, plus the UDP header. */
 const headerBytes = 28;
-/** Nobody listens there, and nobody needs to. */
+/** The probe relies on nothing listening on this port. */
 const discardPort = 9;
-/** Beside two datagrams a second of somebody else, one turn was wrong about every fifth machine. */
+/** With another host sending two datagrams a second, a single round was wrong for about one machine in five. */
 const turns = 3;
 
 /**
- * Whether an IP packet of a size gets from this computer to a machine in one piece: the machine refuses a datagram to a port
- * where nobody listens, and does so only when it has come. First a small one, so that silence to the large one says something,
- * and then both in turns: it refuses one a second, and others may have had that.
+ * Tests whether an IP packet of a given size reaches a machine unfragmented. The machine replies to a datagram for a
+ * closed port with ICMP port unreachable, which proves that it arrived. A small datagram goes first, so that no reply
+ * to the large one is meaningful. The two then alternate, because the machine sends only one reply a second and another
+ * host may have used it.
  */
 export async function probePackets(
   address: string,
@@ -21,9 +22,9 @@ export async function probePackets(
   const own = link?.mtuBytes;
   const sizeBytes = Math.min(wantedBytes, own ?? 0);
   if (own === undefined || sizeBytes <= headerBytes)
-    return { kind: 'unasked', why: 'the largest packet of the interface of this computer is not known' };
+    return { kind: 'unasked', why: "the MTU of this computer's interface is unknown" };
   const knock = (bytes: number) => knockUdp({ address, port: discardPort }, bytes, signal);
-  const mute = { kind: 'unasked', why: 'it does not refuse datagrams, or a firewall keeps that back' } as const;
+  const mute = { kind: 'unasked', why: 'it sends no ICMP port-unreachable replies, or a firewall drops them' } as const;
   if ((await knock(0)) !== 'refused') return mute;
   for (let turn = 0; turn < turns; turn += 1) {
     if ((await knock(sizeBytes - headerBytes)) === 'refused') return { kind: 'through', sizeBytes };

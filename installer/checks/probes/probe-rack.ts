@@ -23,10 +23,10 @@ interface ProbeInput {
   readonly signal: AbortSignal;
 }
 
-/** So many machines are asked at a time. */
+/** How many machines are probed concurrently. */
 const atOnce = 32;
 
-/** Asks everything that the checks want to know and that no machine says of itself. Only reads; never rejects. */
+/** Runs the network probes that the preflight checks need beyond what the machines report. Read-only; never rejects. */
 export async function probeRack(names: readonly string[], input: ProbeInput): Promise<Probes> {
   const machines = new Map<string, MachineProbes>();
   const roundTrips = new Map<string, number>();
@@ -42,7 +42,7 @@ export async function probeRack(names: readonly string[], input: ProbeInput): Pr
   return { rack: { ...rack, roundTrips }, machines };
 }
 
-/** What is asked about one machine, as it is now. Never rejects. */
+/** Runs the probes for one machine. Never rejects. */
 export async function probeMachine(name: string, { spec, rack, ports, signal }: ProbeInput): Promise<MachineProbes> {
   const entry = spec.machines.find((one) => one.name === name);
   if (entry === undefined) return {};
@@ -51,7 +51,7 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
   const talos: TalosObservation | undefined = machine?.talos;
   const interfaceName = spec.network.interface;
   const link = ports.network.interfaces().find((one) => one.name === interfaceName);
-  // What is larger than its port takes now says nothing of the way.
+  // A packet above the interface's current MTU would say nothing about the path.
   const carrier = talos?.addresses.find(({ cidr }) => cidr.split('/')[0] === talos.address)?.link;
   const takes = talos?.links.find(({ name: port }) => port === carrier)?.mtu ?? usualMtu;
   const wantedBytes = Math.min(entry.network?.mtu ?? usualMtu, takes);
@@ -59,7 +59,7 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
     talos === undefined
       ? Promise.resolve(undefined)
       : probePackets(talos.address, { wantedBytes, knockUdp: ports.knockUdp, link }, signal);
-  // The same machine refuses only so many datagrams in a second: it is not asked for both at the same time.
+  // A machine rate-limits its ICMP replies, so the two probes must not hit it at the same time.
   const before = talos?.address === entry.address ? trying : undefined;
   const asking = async () => {
     await before;
@@ -85,7 +85,7 @@ async function probeWhole({ spec, rack, ports, signal }: ProbeInput): Promise<Ra
   const name = firstHostOf(reference, registries);
   const who = (address: string, expected: readonly MacAddress[], more: Pick<HolderProbe, 'memory'> = {}) =>
     findAddressHolder(address, { ...ports, ...more, interfaceName: network.interface, expected }, signal);
-  // A machine that is silent, or back in maintenance mode, may have had the shared address until a moment ago.
+  // A machine that is unreachable or back in maintenance mode may have held the VIP until a moment ago.
   const members = [...rack.machines.values()].filter(({ talos }) => talos?.mode === 'configured');
   const [vip, gateway, ownClock, answer, dns] = await Promise.all([
     who(
@@ -95,7 +95,7 @@ async function probeWhole({ spec, rack, ports, signal }: ProbeInput): Promise<Ra
     network.gateway === undefined ? undefined : who(network.gateway, [], { memory: shortMemory }),
     probeOwnClock(spec, ports, signal),
     probeImage(reference, registries, ports.askHttp, signal),
-    // A registry that is named by its address needs no name server.
+    // A registry that is given by IP address needs no DNS server.
     Promise.all(
       (parseIpv4(name) === undefined ? network.nameservers : []).map(
         async (server) => [server, await probeDns(server, name, ports, signal)] as const,

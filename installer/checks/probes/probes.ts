@@ -1,21 +1,21 @@
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 
-/** What somebody at an address was seen to be. */
+/** The result of probing an IP address. */
 export type AddressAnswer =
   | { readonly kind: 'nobody' }
   | { readonly kind: 'somebody'; readonly mac: MacAddress }
-  /** It is an address of this computer. */
+  /** The address belongs to this computer. */
   | { readonly kind: 'ourselves' }
-  /** It cannot be asked from here. */
+  /** The address cannot be probed from this computer. */
   | { readonly kind: 'unasked'; readonly why: string };
 
 export type ClockReading =
-  /** All in milliseconds; `roundTrip` is how long the question took. */
+  /** All values are in milliseconds. `roundTrip` is the duration of the request. */
   | {
       readonly kind: 'told';
       readonly aheadOfUs: number;
       readonly roundTrip: number;
-      /** By the time server that the machine uses, or why it has no answer of that. */
+      /** The offset from the machine's NTP server, or the reason why it is unknown. */
       readonly itsServer: { readonly name: string; readonly ahead: number } | { readonly why: string };
     }
   | { readonly kind: 'untold'; readonly why: string };
@@ -23,7 +23,7 @@ export type ClockReading =
 export type NameServerAnswer =
   | { readonly kind: 'knows'; readonly address: string }
   | { readonly kind: 'knows-not' }
-  /** It gives an address for a name that nobody has. */
+  /** The server resolves a name that cannot exist. */
   | { readonly kind: 'wildcard'; readonly address: string }
   | { readonly kind: 'silent' };
 
@@ -32,18 +32,18 @@ export type ImageAnswer =
   | { readonly kind: 'missing'; readonly says: string }
   | { readonly kind: 'unasked'; readonly why: string };
 
-/** Whether IP packets of a size get to a machine in one piece; with the headers, in bytes. */
+/** Whether IP packets of a size (in bytes, including headers) reach a machine unfragmented. */
 export type PacketAnswer =
   | { readonly kind: 'through'; readonly sizeBytes: number }
-  /** Small ones do. */
+  /** Only small packets arrive. */
   | { readonly kind: 'lost'; readonly sizeBytes: number }
   | { readonly kind: 'unasked'; readonly why: string };
 
-/** How right the clock of this computer is. */
+/** The state of this computer's clock. */
 export interface OwnClock {
-  /** By what the system says; absent when it does not tell. */
+  /** As the operating system reports it. Absent if it does not. */
   readonly isSynchronized?: boolean;
-  /** By the time servers of the rack file, in milliseconds; without figures: it does not answer. */
+  /** The offsets from the rack file's NTP servers, in milliseconds. Absent for an unreachable server. */
   readonly servers: readonly {
     readonly server: string;
     readonly aheadOfServer?: number;
@@ -51,27 +51,27 @@ export interface OwnClock {
   }[];
 }
 
-/** What was asked about one machine beyond what it says of itself; what was not asked is absent. */
+/** The probe results for one machine. Probes that did not run are absent. */
 export interface MachineProbes {
-  /** Who has the address that the machine is to get. */
+  /** The current holder of the address that the machine will get. */
   readonly address?: AddressAnswer;
   readonly clock?: ClockReading;
-  /** How long it took to answer, in milliseconds. */
+  /** The round-trip time in milliseconds. */
   readonly roundTrip?: number;
   readonly packets?: PacketAnswer;
-  /** The management controller; `why` says how it answers, or how it does not. */
+  /** The BMC. `why` names the protocol that responded, or the errors. */
   readonly bmc?: { readonly kind: 'answers' | 'silent'; readonly address: string; readonly why: string };
 }
 
-/** What was asked about the rack as a whole; what was not asked is absent. */
+/** The probe results for the whole rack. Probes that did not run are absent. */
 export interface RackProbes {
   readonly vip?: AddressAnswer;
   readonly gateway?: AddressAnswer;
-  /** The name that was asked for, and what each name server said; of an address nobody was asked. */
+  /** The queried name and each DNS server's response. An IP address is not queried. */
   readonly dns?: { readonly name: string; readonly answers: ReadonlyMap<string, NameServerAnswer> };
   readonly image?: { readonly reference: string; readonly answer: ImageAnswer };
   readonly ownClock?: OwnClock;
-  /** How long each machine took to answer, in milliseconds. */
+  /** Each machine's round-trip time in milliseconds. */
   readonly roundTrips?: ReadonlyMap<string, number>;
 }
 

@@ -1,18 +1,18 @@
-/** NTP counts seconds from 1900, in 32 bits and as many of a fraction (RFC 5905, section 6). */
+/** NTP counts seconds since 1900, as 32 bits plus a 32-bit fraction (RFC 5905, section 6). */
 const from1900 = 2_208_988_800;
 const packetBytes = 48;
 /** No leap warning, version 4, mode 3: a client. */
 const clientHeader = 0x23;
 
 export interface SntpAnswer {
-  /** What the question was marked with, as it came back. */
+  /** The cookie of the request, as echoed by the server. */
   readonly cookie: Uint8Array;
-  /** When the question reached the server and when its answer left, by its clock: milliseconds since 1970. */
+  /** The server's receive and transmit times, in milliseconds since 1970. */
   readonly receivedAt: number;
   readonly sentAt: number;
 }
 
-/** A question for the time; the eight bytes of the cookie come back in the answer (RFC 4330, section 5). */
+/** Encodes a time request. The response echoes the eight bytes of the cookie (RFC 4330, section 5). */
 export function encodeSntpQuery(cookie: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(packetBytes);
   bytes[0] = clientHeader;
@@ -20,12 +20,15 @@ export function encodeSntpQuery(cookie: Uint8Array): Uint8Array {
   return bytes;
 }
 
-/** The answer to a question of any client, with our time in milliseconds since 1970; `undefined` for what is no question. */
+/**
+ * Encodes the response to a client request; `now` is in milliseconds since 1970. Returns `undefined` if the packet is
+ * not a request.
+ */
 export function encodeSntpAnswer(question: Uint8Array, now: number): Uint8Array | undefined {
   const header = question[0] ?? 0;
   if (question.byteLength < packetBytes || (header & 7) !== 3) return undefined;
   const bytes = new Uint8Array(packetBytes);
-  // The version of the question, mode 4: a server. Its clock is nobody's reference: a stratum far from any.
+  // The request's version, and mode 4 (server). The stratum is high because this clock is not a reference.
   bytes.set([(header & 0x38) | 4, 10]);
   bytes.set(question.subarray(40, 48), 24);
   const view = new DataView(bytes.buffer);
@@ -37,8 +40,8 @@ export function encodeSntpAnswer(question: Uint8Array, now: number): Uint8Array 
 }
 
 /**
- * The answer of a time server; `undefined` for what is none, and for a server that is not synchronised itself (leap
- * indicator 3) or refuses (stratum 0, a kiss of death), whose time says nothing.
+ * Decodes a server response. Returns `undefined` for any other packet, and for a server that is unsynchronized (leap
+ * indicator 3) or refuses (stratum 0, kiss-o'-death).
  */
 export function decodeSntpAnswer(bytes: Uint8Array): SntpAnswer | undefined {
   if (bytes.byteLength < packetBytes) return undefined;
@@ -49,7 +52,7 @@ export function decodeSntpAnswer(bytes: Uint8Array): SntpAnswer | undefined {
   return { cookie: bytes.slice(24, 32), receivedAt: timeAt(view, 32), sentAt: timeAt(view, 40) };
 }
 
-/** From 2036 on the seconds begin anew; what lies before 1968 is of that time (RFC 4330, section 3). */
+/** The seconds wrap in 2036, so a value that would be before 1968 belongs to the next era (RFC 4330, section 3). */
 function timeAt(view: DataView, at: number): number {
   const seconds = view.getUint32(at);
   const since1900 = seconds >= 0x80000000 ? seconds : seconds + 2 ** 32;

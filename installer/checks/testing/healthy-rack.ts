@@ -77,7 +77,7 @@ const probesOfOne: MachineProbes = {
 export const rackOf = (...observations: TalosObservation[]) =>
   observations.reduce((rack, observation) => observe(rack, { kind: 'talos', observation }), emptyRack);
 
-/** The first control plane of a rack in which all is well, with some of it changed. */
+/** The first control plane of a healthy rack, with the given changes. */
 export function machineSubject(more: {
   readonly talos?: Partial<TalosObservation>;
   readonly machine?: Partial<Machine>;
@@ -85,9 +85,9 @@ export function machineSubject(more: {
   readonly spec?: Partial<RackSpec>;
   readonly probes?: Partial<MachineProbes>;
   readonly others?: readonly TalosObservation[];
-  /** It is there, and does not answer. */
+  /** The machine is known but unreachable. */
   readonly isSilent?: boolean;
-  /** Nobody has seen it yet. */
+  /** The machine has not been seen yet. */
   readonly isAbsent?: boolean;
 }): MachineSubject {
   const [first, ...rest] = healthySpec.machines;
@@ -111,7 +111,7 @@ export function machineSubject(more: {
   };
 }
 
-/** A rack in which all is well, with some of it changed. */
+/** A healthy rack, with the given changes. */
 export function rackSubject(more: {
   readonly spec?: (spec: RackSpec) => RackSpec;
   readonly probes?: Partial<RackProbes>;
