@@ -1,13 +1,14 @@
-# A rack of three control planes and six storage servers that are not listed one by one: a class chooses them by what they
-# are. Bonded 25G ports with VLANs, jumbo frames, a registry mirror, an Image Factory schematic and patches of the Talos
-# config. docs/rack-file.md explains every key; `rackwright schema` prints the schema for your editor.
+# Three control planes, and six storage servers that a class selects by their hardware. Shows bonded 25G ports with
+# VLANs, jumbo frames, a registry mirror, an Image Factory schematic and machine config patches. docs/rack-file.md
+# explains every key; `rackwright schema` prints the schema for your editor.
 apiVersion: rackwright.dev/v1alpha1
 kind: Rack
 name: store-3
 
 talos:
   version: v1.13.9
-  # The installer is that of this schematic; its id is computed here, and the factory has to know it (or your mirror of it).
+  # The installer image is built from this schematic. Its ID is computed locally, and the Image Factory (or your mirror)
+  # must already know it.
   factory: factory.lab.example.com
   schematic:
     customization:
@@ -25,17 +26,18 @@ network:
   nameservers: [10.30.0.2, 10.30.0.3]
   timeServers: [10.30.0.2]
   vip: 10.30.0.10
-  # Others are on this network, name servers at least, so it is not called trusted (`trustedBecause`): you compare the certificate of each control
-  # plane with its console before it gets the keys of the cluster, at the question or by --fingerprint. docs/security.md says why.
+  # This network is shared with other hosts, such as name servers, so `trustedBecause` is not set. Verify the
+  # certificate of each control plane against its console, at the prompt or with --fingerprint, before it receives the
+  # cluster secrets. docs/security.md explains why.
 
 boot:
   uki: { amd64: metal-amd64-uki.efi }
 
 cluster:
   cni: none
-  # Control planes only run the control plane.
+  # Do not schedule workloads on the control planes.
   scheduleOnControlPlanes: false
-  # Node addresses and etcd stay in the network of the machines, whatever other addresses a machine has.
+  # Keep kubelet and etcd on this subnet, even if a machine has other addresses.
   kubeletSubnets: [10.30.0.0/22]
   etcdSubnets: [10.30.0.0/22]
 
@@ -44,7 +46,7 @@ registries:
     docker.io: { endpoints: ["https://registry.lab.example.com"], fallback: false }
     ghcr.io: { endpoints: ["https://registry.lab.example.com"] }
 
-# In this order: all, the role, the class, the machine. Lists append, as in Talos.
+# Patches apply in this order: all, role, class, machine. Lists are appended, as in Talos.
 patches:
   all:
     - file: patches/sysctls.yaml
@@ -62,7 +64,7 @@ classes:
       mtu: 9000
       bond:
         mode: 802.3ad
-        # Every port of this driver, and there have to be two of them.
+        # All ports with this driver; there must be two.
         members: [{ driver: mlx5_core }]
         count: 2
         lacpRate: fast
@@ -70,15 +72,15 @@ classes:
 
   storage:
     role: worker
-    # Chosen are machines that no entry below means, once exactly six of them fit. A machine that fits two classes is held.
+    # Selects machines that are not listed below, once exactly six match. A machine that matches two classes is held.
     selector: >-
       machine.memoryGB >= 250.0 && machine.disks.filter(d, d.transport == "nvme" && d.sizeGB > 3000.0).size() >= 4
     count: 6
-    # They get these in the order of their MAC addresses, and are named storage-1, storage-2 …
+    # Addresses are assigned in MAC address order. The machines are named storage-1, storage-2 and so on.
     addresses: 10.30.0.101-10.30.0.119
-    # Talos goes on the small mirrored boot disk …
+    # Install Talos on the small mirrored boot disk.
     disk: { maxSizeGB: 500 }
-    # … and never on one of these, which an install only lists.
+    # Data disks. An install lists them but never writes to them.
     storage: [{ transport: nvme, minSizeGB: 3000 }]
     network:
       mtu: 9000
@@ -88,7 +90,7 @@ classes:
         members: [{ name: "enp65s0f*" }]
         count: 2
       vlans:
-        # Replication, with addresses from its own DHCP server.
+        # Replication VLAN, with addresses from its own DHCP server.
         - { id: 40, dhcp: true, mtu: 9000 }
     patches:
       - file: patches/drbd.yaml
@@ -109,7 +111,7 @@ machines:
     mac: 3c:ec:ef:6a:30:03
     address: 10.30.0.13
     failureDomain: { rack: a3, pdu: p1 }
-    # Only this one: what a machine says itself has precedence over its class.
+    # A machine's own values take precedence over its class.
     disk: { serial: S64FNX0R900303 }
     patches:
       - inline: |

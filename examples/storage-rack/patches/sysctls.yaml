@@ -1,4 +1,4 @@
-# A strategic merge: only what differs.
+# A strategic merge patch: list only the values to change.
 machine:
   sysctls:
     vm.max_map_count: "262144"
