@@ -27,7 +27,7 @@ flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://r/x',
 `;
 const address = '127.108.0.1';
 
-/** What goes wrong with keys and machines, met by the commands that an operator types. */
+/** Invalid credentials and misbehaving machines, exercised through the CLI. */
 describe('bad input', () => {
   let world: CliWorld;
   let secrets: TalosSecrets;
@@ -58,21 +58,21 @@ describe('bad input', () => {
 
   it.each<[string, (good: TalosSecrets, clientCertificate: string) => TalosSecrets, RegExp]>([
     [
-      'whose authority has the key of another one',
+      'whose CA has the key of another CA',
       (good) => ({ ...good, osCa: { ...good.osCa, key: others.osCa.key } }),
       /certs\.os.*do not belong together/s,
     ],
     [
-      'in which two authorities are exchanged',
+      'in which two CAs are swapped',
       (good) => ({ ...good, etcdCa: { crt: good.etcdCa.crt, key: good.kubernetesCa.key } }),
       /certs\.etcd.*do not belong together/s,
     ],
     [
-      'whose authority is only a client certificate',
+      'whose CA is a client certificate',
       (good, crt) => ({ ...good, osCa: { ...good.osCa, crt } }),
       /not that of an authority/,
     ],
-  ])('refuses to import secrets %s, and seals nothing', async (_what, spoil, words) => {
+  ])('refuses to import secrets %s, and stores nothing', async (_what, spoil, words) => {
     const { cert } = await createClientKeys(secrets, { roles: ['os:admin'], hours: 1 }, world);
     const { exitCode, said } = await importSecrets(spoil(secrets, cert));
     expect([exitCode, said]).toEqual([4, expect.stringMatching(words)]);
@@ -80,7 +80,7 @@ describe('bad input', () => {
     expect([...world.files.contents.keys()].filter((path) => path.endsWith('.age'))).toEqual([]);
   });
 
-  it('says that the authority of sealed secrets has expired, before it mints anything with it', async () => {
+  it('reports an expired CA in the stored secrets before issuing a certificate from it', async () => {
     await importSecrets(secrets);
     const later = world.clock.now().getTime() + minutes(60 * 24 * 365 * 11);
     Object.assign(world.clock, { now: () => new Date(later) });
@@ -89,7 +89,7 @@ describe('bad input', () => {
     expect(world.files.contents.has('/work/rack-7.talosconfig')).toBe(false);
   });
 
-  it('tells of a talosconfig that it has expired, or is of another cluster, and what to do', async () => {
+  it('reports a talosconfig that has expired or belongs to another cluster, with a remedy', async () => {
     await importSecrets(secrets);
     await run('talosconfig', 'rack.yaml', '--days', '2');
     expect(await run('certs', 'rack.yaml', '--warn-days', '0')).toMatchObject({ exitCode: 0 });
@@ -106,7 +106,7 @@ describe('bad input', () => {
     expect([foreign.exitCode, foreign.said]).toEqual([2, expect.stringContaining('talos/other-cluster-keys')]);
   });
 
-  it('takes no talosconfig from the environment: only the one of the rack, or one that is named', async () => {
+  it('ignores a talosconfig from the environment and uses only that of the rack or an explicit one', async () => {
     await write('elsewhere', 'contexts: [broken');
     Object.assign(world.env, { TALOSCONFIG: '/work/elsewhere', KUBECONFIG: '/work/elsewhere' });
     await importSecrets(secrets);
@@ -118,7 +118,7 @@ describe('bad input', () => {
     expect(await world.files.readText('/work/elsewhere')).toBe('contexts: [broken');
   });
 
-  it('names a patch whose documents the Talos of the rack file does not know yet', async () => {
+  it('names a patch whose documents the configured Talos version does not support', async () => {
     const patch = `patches:
   all:
     - inline: { apiVersion: v1alpha1, kind: HostnameConfig, auto: stable }`;
@@ -127,7 +127,7 @@ describe('bad input', () => {
     expect([exitCode, said]).toEqual([4, expect.stringMatching(/patches\.all\[0\].*HostnameConfig/s)]);
   });
 
-  describe('of a machine, when it is looked at', () => {
+  describe('from a machine that is inspected', () => {
     let server: TalosServer | undefined;
     const serve = async (options: Partial<TalosServerOptions>) => {
       server = await serveTalos({
@@ -147,18 +147,18 @@ describe('bad input', () => {
     };
     afterAll(() => server?.close());
 
-    it('does not believe another node of the cluster', async () => {
+    it('rejects a response from another node of the cluster', async () => {
       await serve({ certifiedAddress: '127.108.0.9' });
       expect(await look()).toMatch(/At 127\.108\.0\.1:50000 answers another machine of the cluster/);
     });
 
-    it('does not believe a node of another cluster', async () => {
+    it('rejects a response from a node of another cluster', async () => {
       const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, world);
       await serve({ authority });
       expect(await look()).toMatch(/127\.108\.0\.1:50000 is not of this cluster, its certificate is not ours/);
     });
 
-    it('does not take a list that ended in the middle for a whole one', async () => {
+    it('does not treat a truncated list as complete', async () => {
       await serve({
         demandsClientCertificate: false,
         state: {
@@ -171,7 +171,7 @@ describe('bad input', () => {
       expect(await look()).toMatch(/127\.108\.0\.1.*did not answer List: connection lost/);
     });
 
-    it('does not take a disk that it cannot read for one that is not there', async () => {
+    it('does not treat an unreadable disk as absent', async () => {
       const disk = { type: 'Disks.block.talos.dev', id: 'sda', yaml: 'size: large\n' };
       await serve({ demandsClientCertificate: false, resources: [disk] });
       expect(await look()).toMatch(/The answer of 127\.108\.0\.1:50000 to List cannot be read: Disks.* sda at size/);
@@ -179,7 +179,7 @@ describe('bad input', () => {
   });
 });
 
-/** OpenSSL judges certificates by the real time. */
+/** OpenSSL validates certificates against the real clock. */
 const realTime = (world: CliWorld) => {
   Object.assign(world.clock, { now: () => new Date() });
   return world;

@@ -22,11 +22,11 @@ const lists = [
 ];
 
 describe('the command line', () => {
-  it('has examples for every command, and none for others', () => {
+  it('has examples for exactly the existing commands', () => {
     expect(Object.keys(examples).toSorted()).toEqual(paths.toSorted());
   });
 
-  it.each(Object.values(examples).flat())('understands its own example: %s', async (line) => {
+  it.each(Object.values(examples).flat())('parses the example: %s', async (line) => {
     const words = (
       line
         .replace(/^sudo rackwright /, '')
@@ -39,7 +39,7 @@ describe('the command line', () => {
   });
 
   it.each(actions.filter(({ takes }) => takes !== 'override' && takes !== 'retry'))(
-    'understands the line of the key $key: $title',
+    'parses the command of the TUI key $key: $title',
     async ({ takes, words, onlyReads, wantsReason }) => {
       const row = { id: '', cells: [], stranger: '52:54:00:00:00:09' };
       const line = words({ machines: takes === 'many' ? ['cp-1', 'cp-2'] : ['cp-1'], rackFile: 'lab.yaml', row });
@@ -50,7 +50,7 @@ describe('the command line', () => {
     },
   );
 
-  it('puts a command together in the same way alone as among all others', () => {
+  it('builds a command identically on its own and with all others', () => {
     const helpOf = (program: Command, name: string) =>
       program.commands.find((one) => one.name() === name)?.helpInformation();
     for (const name of new Set(paths.map((path) => path.replace(/ .*/, '')))) {
@@ -59,21 +59,21 @@ describe('the command line', () => {
     }
   });
 
-  it('lists its commands by what they are for, within 80 columns', async () => {
+  it('groups commands by purpose within 80 columns', async () => {
     const world = new CliWorld();
     await runCli(['--help'], world);
-    expect(world.said.out).toMatch(/^When something dies.*:\n {2}recover /m);
+    expect(world.said.out).toMatch(/^Backup and recovery:\n {2}recover /m);
     expect(world.said.out).not.toMatch(/^Commands:|.{81}/m);
   });
 
-  it('shows every list in the same five forms', () => {
+  it('offers the same five output formats for every list', () => {
     for (const { command, path } of leavesOf(create()).filter((one) => lists.includes(one.path))) {
       const output = command.options.find(({ short }) => short === '-o');
       expect([path, output?.argChoices]).toEqual([path, ['table', 'wide', 'json', 'yaml', 'name']]);
     }
   });
 
-  it('works on rack.yaml when no rack file is named, and always names it last', () => {
+  it('takes the rack file as an optional last argument', () => {
     for (const { command, path } of leavesOf(create())) {
       const names = command.registeredArguments.map((argument) => argument.name());
       if (names.includes('rack-file')) expect([path, names.indexOf('rack-file')]).toEqual([path, names.length - 1]);
@@ -81,7 +81,7 @@ describe('the command line', () => {
     }
   });
 
-  it('tells its version, and what it knows, without reading anything of a rack', async () => {
+  it('prints versions without reading a rack', async () => {
     const world = new CliWorld();
     expect(await runCli(['version', '-o', 'json'], world)).toBe(0);
     expect(JSON.parse(world.said.out)).toMatchObject({ node: process.versions.node });

@@ -45,9 +45,9 @@ import { addUpgradeCommand } from './commands/upgrade/upgrade-command.ts';
 import { addVersionCommand } from './commands/version-command.ts';
 import type { AddCommand, Cli } from './session/cli.ts';
 
-/** What puts a command together, by its heading in the help and the word that it is typed with. */
+/** The function that registers each command, by help heading and command name. */
 const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
-  'A new rack': {
+  Installation: {
     wizard: addWizardCommand,
     discover: addDiscoverCommand,
     init: addInitCommand,
@@ -58,7 +58,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     apply: addApplyCommand,
     up: addUpCommand,
   },
-  'Looking at it': {
+  Inspection: {
     status: addStatusCommand,
     get: addGetCommand,
     describe: addDescribeCommand,
@@ -67,7 +67,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     watch: addWatchCommand,
     journal: addJournalCommand,
   },
-  'Changing it': {
+  'Cluster operations': {
     upgrade: addUpgradeCommand,
     check: addCheckCommand,
     rollback: addRollbackCommand,
@@ -82,49 +82,51 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     power: addPowerCommand,
     rack: addRackCommand,
   },
-  'When something dies, and before': {
+  'Backup and recovery': {
     recover: addRecoverCommand,
     backup: addBackupCommand,
     drill: addDrillCommand,
     agent: addAgentCommand,
   },
-  'Volumes, platform and tenants': {
+  'Storage, platform and tenants': {
     storage: addStorageCommand,
     platform: addPlatformCommand,
     tenant: addTenantCommand,
     service: addServiceCommand,
   },
-  Booting: {
+  'Network boot': {
     serve: addServeCommand,
     doctor: addDoctorCommand,
     boot: addBootCommand,
     netboot: addNetbootCommand,
     dhcp: addDhcpCommand,
   },
-  Keys: {
+  Credentials: {
     talosconfig: addAccessCommands,
     kubeconfig: addAccessCommands,
     certs: addCertsCommand,
     secrets: addSecretsCommand,
   },
-  'Rackwright itself': {
+  Other: {
     version: addVersionCommand,
     completion: addCompletionCommand,
   },
 };
 
 /**
- * The whole command line, with what all commands have in common: none of it does anything yet. `word`: what was typed first; when
- * that is a command, the others are left out, since putting all of them together takes as long as the answer of most.
+ * Builds the CLI with the options that all commands share, without running anything. If `word`, the first argument, is
+ * a command, only that command is registered: registering all of them takes as long as running most.
  */
 export function createProgram(cli: Cli, version: string, word = ''): Command {
   const { world } = cli;
   const program = new Command('rackwright')
-    .description('Boots racks of machines into Talos Linux clusters and hands the remaining layers to Flux.')
+    .description(
+      'Install, upgrade and recover bare-metal Talos Linux clusters, and hand off the remaining layers to Flux.',
+    )
     .version(version)
-    .option('--readonly', 'with no command: a screen that only looks on')
-    .addHelpText('before', 'Alone, on a terminal, rackwright opens the screen; ? shows its keys.\n')
-    // With its arguments a name leaves so little of 80 columns that what stands beside it is not wrapped.
+    .option('--readonly', 'open the TUI in read-only mode (without a command)')
+    .addHelpText('before', 'Run rackwright without a command to open the TUI; press ? there for help.\n')
+    // List names only: with their arguments, too little of 80 columns remains for Commander to wrap the descriptions.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
     .addHelpText('afterAll', exitCodes)
@@ -134,8 +136,8 @@ export function createProgram(cli: Cli, version: string, word = ''): Command {
   else typed(program, cli);
   for (const { command, path } of leavesOf(program)) {
     command
-      .option('-q, --quiet', 'say only what went wrong, and give the data that was asked for')
-      .option('-v, --verbose', 'tell every event, and what lies behind a fault')
+      .option('-q, --quiet', 'print only errors and requested data')
+      .option('-v, --verbose', 'print every event and the underlying causes of errors')
       .addHelpText('after', `\nExamples:\n${renderExamples(path)}`);
   }
   program.hook('preAction', (_, command) => {
@@ -149,11 +151,11 @@ function addAll(program: Command, cli: Cli): void {
     program.commandsGroup(`${heading}:`);
     for (const add of new Set(Object.values(group))) add(program, cli);
   }
-  // Said here, it joins the last group.
+  // Registered here so that it is listed in the last group.
   program.helpCommand(true);
 }
 
-/** The commands that do something, each with the words that lead to it. */
+/** Returns the runnable commands, each with its full command path. */
 export const leavesOf = (
   command: Command,
   path = '',
@@ -165,9 +167,5 @@ export const leavesOf = (
       return one.commands.length === 0 ? [{ command: one, path: words }] : leavesOf(one, words);
     });
 
-/** In the help of every command; docs/exit-codes.md has all of it. */
-const exitCodes = `
-Exit codes: 0 done, 1 failed, 2 there is something to do, 3 refused so that
-nothing is lost, 4 wrong input, 5 somebody else is at work, 6 time is up,
-7 another Talos runs, 130 interrupted. See docs/exit-codes.md.
-`;
+/** Appended to every help page. docs/exit-codes.md has the details. */
+const exitCodes = `\nExit codes: 0 success, 1 failure, 2 changes pending or attention needed,\n3 refused for safety, 4 invalid input, 5 locked by another run, 6 timeout,\n7 unexpected Talos version, 130 interrupted. See docs/exit-codes.md.\n`;

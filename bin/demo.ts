@@ -13,22 +13,22 @@ import { type SimRack, startRack } from '../simulator/sim-rack.ts';
 import { shareTime } from '../simulator/time/shared-time.ts';
 
 /**
- * `npm run demo`: writes a rack file, switches a simulated rack on, and runs the very command that an operator runs, in
- * a process of its own. What the machines do stays here; what Rackwright does is there. With `--keep` the rack stays on.
- * `npm run demo -- upgrade`: the rack is installed without a word, and then brought to a newer Talos.
+ * `npm run demo` writes a rack file, powers on a simulated rack in this process, and runs the real CLI against it in a
+ * child process. With `--keep` the rack stays on afterwards. `npm run demo -- upgrade` installs the rack quietly and
+ * then upgrades it to a newer Talos.
  */
 const { values, positionals } = parseArgs({
   options: { json: { type: 'boolean', default: false }, keep: { type: 'boolean', default: false } },
   allowPositionals: true,
 });
 if (positionals.some((word) => word !== 'upgrade')) {
-  console.error('There are two demos: npm run demo, and npm run demo -- upgrade.');
+  console.error('Usage: npm run demo, or npm run demo -- upgrade');
   process.exit(4);
 }
-/** Whoever sits there is asked, as on a real rack. */
+/** On a terminal the user is prompted, as with a real rack. */
 const isSeated = process.stdin.isTTY && process.stdout.isTTY && !values.json;
 const isTold = values.json ? ['-o', 'json'] : [];
-/** An upgrade looks at each machine for half a minute: its demo has a time of its own, which the command shares, and fewer machines. */
+/** An upgrade watches each machine for 30 s, so its demo uses fewer machines and a faster clock shared with the CLI. */
 const speed = 20;
 const upgraded = { controlPlanes: 3, workers: 1 };
 const time = positionals.length === 0 ? undefined : shareTime({ speed });
@@ -37,19 +37,19 @@ const ports = { dhcp: 16067, proxyDhcp: 16411, tftp: 16069, http: 16080 };
 
 const rack = await switchOn();
 const folder = await mkdtemp(join(tmpdir(), 'rackwright-demo-'));
-/** The demo has a state of its own: nothing of it mixes with real racks. */
+/** The demo has its own state and config directories, separate from those of real racks. */
 const places = { XDG_STATE_HOME: join(folder, 'state'), XDG_CONFIG_HOME: join(folder, 'config') };
-// A request to leave reaches the command too, which finishes what is in flight; the rack has to be there until it has.
+// Signals also reach the CLI, which finishes its in-flight steps. The rack must stay up until it has exited.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 try {
   process.exitCode = await (time === undefined ? runUp() : runUpgrade());
   if (values.keep && process.exitCode !== 130) await stayOn();
   else if (!values.json) {
-    // The command has said how to go on, as on a real rack; here there is nothing left to go on with.
+    // The CLI has printed next steps as for a real rack, but they will not work once the simulation stops.
     console.log(
-      '\nOn a real rack you would go on as it says above. This one was simulated and is off: nobody answers there any more.',
+      '\nOn a real rack you would continue as shown above. The simulated rack has been shut down and is no longer reachable.',
     );
-    console.log('To leave it on, and look around in it: npm run demo -- --keep');
+    console.log('To keep it running and explore it: npm run demo -- --keep');
   }
 } finally {
   await rack.close();
@@ -71,8 +71,10 @@ async function switchOn(): Promise<SimRack> {
     started.powerOn();
     return started;
   } catch (thrown) {
-    console.error(`The simulated rack does not start: ${thrown instanceof Error ? thrown.message : String(thrown)}.`);
-    console.error('It needs Linux, where all of 127.0.0.0/8 is there, and to be the only demo on this machine.');
+    console.error(`Cannot start the simulated rack: ${thrown instanceof Error ? thrown.message : String(thrown)}.`);
+    console.error(
+      'The demo requires Linux (it uses all of 127.0.0.0/8), and only one demo can run on a host at a time.',
+    );
     process.exit(1);
   }
 }
@@ -83,19 +85,18 @@ async function runUp(): Promise<number> {
   if (installed !== 0) return installed;
   await startLinstor(await readFile(join(folder, 'demo.kubeconfig'), 'utf8'));
   if (!values.json)
-    console.log('\nA simulated LINSTOR runs now. Two empty disks become pools, and a volume is tried.\n');
+    console.log('\nA simulated LINSTOR is running. Creating storage pools on two empty disks and testing a volume.\n');
   return run(['storage', 'apply', 'rack.yaml', ...(isSeated ? [] : ['--yes']), ...isTold]);
 }
 
 async function runUpgrade(): Promise<number> {
   const [from, to] = ['v1.13.8', 'v1.13.9'];
   await writeRackFile(from);
-  if (!values.json)
-    console.log(`Four simulated machines are installed with Talos ${from}. Their upgrade comes next.\n`);
+  if (!values.json) console.log(`Installing Talos ${from} on four simulated machines before upgrading them.\n`);
   const installed = await run(['up', 'rack.yaml', '--yes', '--confirm', 'demo', '--quiet']);
   if (installed !== 0) return installed;
   await writeRackFile(to);
-  if (!values.json) console.log(`The rack file says ${to} now. Time goes ${speed} times as fast as yours.\n`);
+  if (!values.json) console.log(`The rack file now specifies ${to}. The simulated clock runs at ${speed}x speed.\n`);
   return run(['upgrade', 'rack.yaml', ...(isSeated ? [] : ['--yes']), ...isTold]);
 }
 
@@ -106,9 +107,9 @@ async function writeRackFile(talosVersion: string, pooled: readonly string[] = [
   await writeFile(join(folder, 'rack.yaml'), time === undefined ? text : resizeRackFile(text, upgraded));
 }
 
-/** Runs the command as an operator would, and gives its exit code. */
+/** Runs the CLI in a child process and returns its exit code. */
 async function run(argv: readonly string[]): Promise<number> {
-  // The machines are simulated here, so that they have the clock of this computer, be it right or not.
+  // The simulated machines share this host's clock, so it does not need to be synchronized.
   const clock = argv[0] === 'up' ? ['--override', 'own-clock=the rack is simulated on this computer'] : [];
   const program =
     time === undefined
@@ -124,7 +125,7 @@ async function run(argv: readonly string[]): Promise<number> {
   return exitCode ?? 1;
 }
 
-/** Leaves the rack on until somebody asks to leave, and says how to get into it from a second terminal. */
+/** Keeps the rack running until interrupted, and prints how to use it from a second terminal. */
 async function stayOn(): Promise<void> {
   const left = Promise.race((['SIGINT', 'SIGTERM', 'SIGHUP'] as const).map((signal) => once(process, signal)));
   const access = { KUBECONFIG: join(folder, 'demo.kubeconfig'), TALOSCONFIG: join(folder, 'demo.talosconfig') };
@@ -132,14 +133,14 @@ async function stayOn(): Promise<void> {
   const command = `rackwright() { '${process.execPath}' '${join(here, 'rackwright.js')}' "$@"; }\n`;
   await writeFile(join(folder, 'enter'), `cd '${folder}'\n${exports.join('')}${command}`);
   console.log(`
-The rack stays on until you press Ctrl-C here. In a second terminal:
+The rack keeps running until you press Ctrl-C here. In a second terminal:
 
   . ${join(folder, 'enter')}
 
-  rackwright get machines rack.yaml            what stands in the rack
-  rackwright describe machine cp-1 rack.yaml   all that is known of one machine
-  rackwright up rack.yaml                      the same again: there is nothing to do
-  kubectl get nodes                            the cluster itself`);
+  rackwright get machines rack.yaml            list the machines
+  rackwright describe machine cp-1 rack.yaml   show details of one machine
+  rackwright up rack.yaml                      run the install again (no changes)
+  kubectl get nodes                            query the cluster`);
   await left;
-  console.log('\nThe rack is off, and its files are gone.');
+  console.log('\nThe rack was shut down and its files were deleted.');
 }

@@ -11,7 +11,7 @@ import type { World } from './session/world.ts';
 
 const caller = findCaller(process.env, process.getuid?.());
 
-/** The real world, as this process sees it. What few commands use is loaded when it is asked for. */
+/** The production adapters. Those that few commands use are loaded lazily. */
 export const nodeWorld: World = {
   network: nodeNetwork,
   host: readHost,
@@ -27,11 +27,11 @@ export const nodeWorld: World = {
   largeFiles: largeFilesFor(caller),
   inScratchFolder: async (use) =>
     (await import('./adapters/files/in-scratch-folder.ts')).inScratchFolderFor(caller)(use),
-  // State, keys and configs are looked for where the person has them who called.
+  // Under sudo, look for state, secrets and configs in the invoking user's home.
   env: caller === undefined ? process.env : { ...process.env, HOME: caller.home },
   workingDirectory: process.cwd(),
   talk: {},
-  // Each is made when it is first asked for, which takes longer than what many commands have to say.
+  // Getters, because Node creates each stream on first use, which takes longer than many commands do.
   get out() {
     return process.stdout;
   },

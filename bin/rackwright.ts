@@ -1,16 +1,16 @@
 #!/usr/bin/env node
-// React draws faster, and says nothing to developers, when this is set before it is loaded.
+// Must be set before React loads: the production build renders faster and prints no developer warnings.
 process.env['NODE_ENV'] ??= 'production';
 
-// The packages below need it; said before they are loaded, because they say it worse.
+// Check the Node version before loading dependencies, which would fail with a less helpful error.
 const oldest = 24;
 if (Number(process.versions.node.split('.')[0]) < oldest) {
-  console.error(`Rackwright needs Node ${oldest}, and this is ${process.versions.node}.`);
-  console.error('npm brings the right one with it: npm ci && npm run setup gives a command rackwright that uses it.');
+  console.error(`Rackwright requires Node ${oldest} or later, but this is Node ${process.versions.node}.`);
+  console.error('Run npm ci && npm run setup to install a rackwright command that uses the bundled Node.');
   process.exit(1);
 }
 
 const { runProcess } = await import('./run-process.ts');
 
-// A connection that was given up may hold the process for seconds; everything that matters has been closed and written.
+// Exit explicitly: an abandoned connection can keep the process alive for seconds, and all output is flushed by now.
 process.exit(await runProcess());

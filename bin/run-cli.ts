@@ -7,7 +7,7 @@ import { isPersonThere } from './session/is-person-there.ts';
 import { quoteArgument } from './session/printing/quote-argument.ts';
 import type { World } from './session/world.ts';
 
-/** Runs one command line and gives its exit code (docs/exit-codes.md). Usage errors are 4. */
+/** Runs one command line and returns its exit code (docs/exit-codes.md). Usage errors exit with 4. */
 export async function runCli(argv: readonly string[], world: World): Promise<ExitCode> {
   let exitCode: ExitCode = 0;
   const cli: Cli = {

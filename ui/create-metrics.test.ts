@@ -3,7 +3,7 @@ import type { Event } from '../core/event.ts';
 import type { MacAddress } from '../core/values/mac-address.ts';
 import { createMetrics } from './create-metrics.ts';
 
-it('counts what happened, and has no label that a stranger can choose', async () => {
+it('counts events, with no label value that a network client controls', async () => {
   const metrics = createMetrics();
   const mac = '52:54:00:00:00:01' as MacAddress;
   const file = { address: '10.0.0.9', file: 'CANARY.efi', bytes: 1000, complete: true };

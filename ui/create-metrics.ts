@@ -4,13 +4,13 @@ import { parseTimestamp } from '../core/values/timestamp.ts';
 
 export interface Metrics {
   show(event: StampedEvent): void;
-  /** In Prometheus' text format, with the content type that it is to be served as. */
+  /** Renders the metrics in the Prometheus text format, with its content type. */
   render(): Promise<{ readonly contentType: string; readonly text: string }>;
 }
 
 /**
- * The events of a run as Prometheus metrics. No label has a value that a stranger can choose, so that nobody on the boot
- * network can make them grow.
+ * Exposes a run's events as Prometheus metrics. No label value comes from the network, so clients on the boot network
+ * cannot increase the cardinality.
  */
 export function createMetrics(): Metrics {
   const registers = [new Registry()];
@@ -20,38 +20,38 @@ export function createMetrics(): Metrics {
 
   const requests = counter(
     'boot_requests_total',
-    'Boot requests heard, by DHCP service and whether they were answered',
+    'Boot requests received, by DHCP service and whether they were answered',
     ['service', 'answered'],
   );
-  const files = counter('boot_files_total', 'Boot files sent, by protocol and whether they arrived whole', [
+  const files = counter('boot_files_total', 'Boot files sent, by protocol and whether the transfer completed', [
     'protocol',
     'complete',
   ]);
   const bytes = counter('boot_file_bytes_total', 'Bytes of boot files sent', ['protocol']);
-  const resent = counter('tftp_resent_blocks_total', 'TFTP blocks that had to be sent again', []);
-  const dropped = counter('packets_dropped_total', 'Packets that were not answered because of what is in them', []);
-  const leases = counter('leases_total', 'Changes of DHCP leases', ['state']);
-  const steps = counter('steps_total', 'Steps of plans that ended, by how', ['result']);
-  const checks = counter('checks_total', 'Checks before the first write, by result', ['status']);
+  const resent = counter('tftp_resent_blocks_total', 'TFTP blocks retransmitted', []);
+  const dropped = counter('packets_dropped_total', 'Packets dropped because of their contents', []);
+  const leases = counter('leases_total', 'DHCP lease changes, by state', ['state']);
+  const steps = counter('steps_total', 'Finished plan steps, by result', ['result']);
+  const checks = counter('checks_total', 'Preflight checks, by result', ['status']);
   const seconds = new Histogram({
     name: 'rackwright_boot_file_seconds',
-    help: 'How long boot files took',
+    help: 'Boot file transfer duration in seconds',
     labelNames: ['protocol'],
     buckets: [0.1, 0.5, 1, 2, 5, 10, 20, 40, 80, 160],
     registers,
   });
   const troubles = new Gauge({
     name: 'rackwright_troubles',
-    help: 'Troubles of the cluster that rackwright status tells, by kind',
+    help: 'Cluster problems reported by rackwright status, by severity and kind',
     labelNames: ['severity', 'kind'],
     registers,
   });
   const backup = new Gauge({
     name: 'rackwright_backup_taken_seconds',
-    help: 'When the newest backup of etcd was taken, in seconds since 1970',
+    help: 'Unix time of the newest etcd backup',
     registers,
   });
-  const exit = new Gauge({ name: 'rackwright_run_exit_code', help: 'Exit code of the run that has ended', registers });
+  const exit = new Gauge({ name: 'rackwright_run_exit_code', help: 'Exit code of the finished run', registers });
 
   return {
     show(event) {

@@ -6,12 +6,12 @@ import { machineNames } from '../completion/machine-names.ts';
 import type { AddCommand } from '../session/cli.ts';
 import { usualRackFile } from '../session/rack/rack-file-argument.ts';
 
-/** `rackwright completion`, and `complete`, which its scripts ask at each press of the key. */
+/** `rackwright completion`, and the hidden `complete` command that its scripts call on each Tab. */
 export const addCompletionCommand: AddCommand = (program, { world, end }) => {
   program
     .command('completion')
-    .description('Prints what makes a shell complete commands, options and the names of machines.')
-    .addArgument(new Argument('<shell>', 'which shell').choices(shells))
+    .description('Generate a shell completion script for commands, flags and machine names')
+    .addArgument(new Argument('<shell>', 'shell to generate the script for').choices(shells))
     .action((shell: Shell) => {
       world.out.write(completionScripts[shell]);
       end(0);

@@ -1,4 +1,6 @@
-/** What people type, by command: in the help of each, and each of them is tried by a test. The rack file is rack.yaml when none is named. */
+/**
+ * Usage examples by command. They appear in `--help`, and a test parses each one. The rack file defaults to rack.yaml.
+ */
 export const examples: Readonly<Record<string, readonly string[]>> = {
   up: ['up --dry-run', 'up lab.yaml --wait 60', 'up --yes --confirm cp-1 -o json'],
   status: ['status', 'status lab.yaml -o json', 'status -w'],
@@ -30,10 +32,10 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'journal show': ['journal show --machine cp-1', 'journal show lab.yaml -o yaml'],
   'journal compact': ['journal compact'],
   watch: ['watch', 'watch lab.yaml --no-tui'],
-  pause: ['pause', 'pause lab.yaml --reason "the night shift has the console"'],
+  pause: ['pause', 'pause lab.yaml --reason "investigating an alert"'],
   resume: ['resume', 'resume lab.yaml'],
   abort: ['abort', 'abort lab.yaml'],
-  lock: ['lock worker-2 --reason "memory is being changed"'],
+  lock: ['lock worker-2 --reason "replacing a DIMM"'],
   unlock: ['unlock worker-2', 'unlock worker-2 lab.yaml'],
   'node accept': ['node accept 52:54:00:00:00:09', 'node accept 52:54:00:00:00:09 lab.yaml --name node-7 --dry-run'],
   'node add': ['node add --dry-run', 'node add lab.yaml --parallel 5'],
@@ -95,6 +97,6 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   completion: ['completion bash > ~/.local/share/bash-completion/completions/rackwright'],
 };
 
-/** As they are typed: with the command's own name, where nothing else comes before it. */
+/** Renders a command's examples, prefixed with `rackwright` unless they start with `sudo`. */
 export const renderExamples = (path: string): string =>
   (examples[path] ?? []).map((line) => `  ${line.startsWith('sudo ') ? line : `rackwright ${line}`}\n`).join('');

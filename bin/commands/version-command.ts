@@ -2,12 +2,12 @@ import { Option } from 'commander';
 import { supportedTalosMinors } from '../../core/rack-spec/supported-versions.ts';
 import type { AddCommand } from '../session/cli.ts';
 
-/** `rackwright version`: what runs, and which Talos it knows. */
+/** `rackwright version`: prints version information. */
 export const addVersionCommand: AddCommand = (program, { world, end }) => {
   program
     .command('version')
-    .description('Tells which Rackwright and which Node run, and which releases of Talos are known.')
-    .addOption(new Option('-o, --output <format>', 'how to tell it').choices(['text', 'json']).default('text'))
+    .description('Print the Rackwright and Node versions and the supported Talos releases')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action(({ output }: { output: 'text' | 'json' }) => {
       const found = { rackwright: program.version() ?? '', node: process.versions.node, talos: supportedTalosMinors };
       if (output === 'json') world.out.write(`${JSON.stringify(found, undefined, 2)}\n`);

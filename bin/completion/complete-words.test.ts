@@ -23,24 +23,24 @@ describe('completion', () => {
   };
   const values = async (...words: string[]) => (await complete(...words)).map((line) => line.split('\t')[0]);
 
-  it('offers commands with what they do, and those below them', async () => {
-    expect(await complete('va')).toEqual([expect.stringMatching(/^validate\tReads a rack file/)]);
+  it('completes commands and subcommands with their descriptions', async () => {
+    expect(await complete('va')).toEqual([expect.stringMatching(/^validate\tValidate a rack file/)]);
     expect(await values('journal', '')).toEqual(['verify', 'show', 'compact']);
     expect(await values('comp')).toEqual(['completion']);
   });
 
-  it('offers the options of a command, and what an option may be', async () => {
+  it('completes options and their values', async () => {
     expect(await values('get', 'machines', '--sc')).toEqual(['--scan']);
     expect(await values('get', 'machines', '-o', 'y')).toEqual(['yaml']);
     expect(await values('completion', '')).toEqual(['bash', 'zsh', 'fish']);
   });
 
-  it('offers the machines of rack.yaml where a machine is wanted', async () => {
+  it('completes machine names from rack.yaml', async () => {
     expect(await values('reset', '')).toEqual(['cp-1', 'worker-1', 'worker-2']);
     expect(await values('up', '--confirm', 'w')).toEqual(['worker-1', 'worker-2']);
   });
 
-  it('leaves files to the shell', async () => {
+  it('leaves file completion to the shell', async () => {
     expect(await values('up', '')).toEqual([]);
     expect(await values('up', '--state', '')).toEqual([]);
   });

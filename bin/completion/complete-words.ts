@@ -1,19 +1,19 @@
 import type { Command, Option } from 'commander';
 
-/** What a shell may offer for a word, with what it is. */
+/** A completion candidate and its description. */
 export interface Candidate {
   readonly value: string;
   readonly says?: string;
 }
 
-/** Names that only the folder of the one who types can tell. */
+/** Names that depend on the user's working directory. */
 export interface KnownNames {
   readonly machines: () => Promise<readonly string[]>;
 }
 
 /**
- * What the last of the words may become, after those before it; none where the shell's own files are wanted. All of it is read
- * from what the commands say of themselves.
+ * Returns the candidates for the last word, derived from the command definitions. Returns none where the shell should
+ * complete file names.
  */
 export async function completeWords(
   program: Command,
@@ -33,7 +33,7 @@ export async function completeWords(
   return (await offered()).filter(({ value }) => value.startsWith(current));
 }
 
-/** The command that the words lead to, how many operands it has, and the option that waits for its value. */
+/** Parses the words into the selected command, its operand count and the option that still needs a value. */
 function follow(program: Command, words: readonly string[]) {
   let command = program;
   let operands = 0;
@@ -58,7 +58,7 @@ async function valuesOf(option: Option, known: KnownNames): Promise<readonly Can
 }
 
 const optionsOf = ({ options }: Command) =>
-  [...options.filter(({ hidden }) => !hidden), { long: '--help', description: 'what it does and takes' }].flatMap(
+  [...options.filter(({ hidden }) => !hidden), { long: '--help', description: 'display help for command' }].flatMap(
     ({ long, description }) => (typeof long === 'string' ? [{ value: long, says: description }] : []),
   );
 

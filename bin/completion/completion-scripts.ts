@@ -1,6 +1,6 @@
-/** What a shell has to run to complete `rackwright`: each asks `rackwright complete` for the words, and takes files when there is none. */
+/** Shell completion scripts. Each calls `rackwright complete` and falls back to file names when it returns nothing. */
 export const completionScripts = {
-  bash: `# Completion of rackwright for bash. For every shell of yours:
+  bash: `# bash completion for rackwright. To load it in every session:
 #   rackwright completion bash > ~/.local/share/bash-completion/completions/rackwright
 _rackwright() {
   local IFS=$'\\n'
@@ -9,7 +9,7 @@ _rackwright() {
 complete -o default -F _rackwright rackwright
 `,
   zsh: `#compdef rackwright
-# Completion of rackwright for zsh. For every shell of yours, in a folder of your fpath:
+# zsh completion for rackwright. To load it in every session, save it in your fpath:
 #   rackwright completion zsh > "\${fpath[1]}/_rackwright"
 _rackwright() {
   local -a found
@@ -20,7 +20,7 @@ _rackwright() {
 }
 if [[ "\${funcstack[1]}" = _rackwright ]]; then _rackwright "$@"; else compdef _rackwright rackwright; fi
 `,
-  fish: `# Completion of rackwright for fish. For every shell of yours:
+  fish: `# fish completion for rackwright. To load it in every session:
 #   rackwright completion fish > ~/.config/fish/completions/rackwright.fish
 function __rackwright_complete
   set -l words (commandline -opc) (commandline -ct)

@@ -1,6 +1,6 @@
 /**
- * The names under `machines` of a rack file, as far as a glance at its text tells: a shell that waits for a word is not kept
- * waiting for the whole reading, and the file may be half written.
+ * Extracts the names under `machines` with a quick text scan. A full parse is too slow for completion, and the file may
+ * be incomplete.
  */
 export function machineNames(rackFile: string): readonly string[] {
   const [, after = ''] = rackFile.split(/^machines:.*$/m);

@@ -1,3 +1,3 @@
-/** Loaded before the command of the demo: when the demo is killed its rack is gone, and nobody is left to work for. */
+/** Preloaded into the demo's CLI process. Kills it when the demo dies, because the simulated rack is gone too. */
 process.once('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 process.channel?.unref();

@@ -10,10 +10,12 @@ import { runCli } from '../run-cli.ts';
 import type { World } from '../session/world.ts';
 
 /**
- * The real command in a faster world: `simulated-rackwright [--kill-after 7] -- up rack.yaml`. Only the ports differ: the
- * clock is the one that the simulated rack shares (simulator/time/shared-time.ts), and the process is killed, as by a power cut,
- * the moment after so many journal records are on the disk; with `--news-only` those are counted of which the journal held
- * none of that kind and step before. With `--full-after 9` there is no room for another one after so many. `--leap 4:8760 --leap 9:-8760`: this computer's clock, and nobody else's, leaps by so many hours after so many records.
+ * Runs the real CLI on the simulator's shared clock (simulator/time/shared-time.ts), with optional fault injection:
+ * `simulated-rackwright [--kill-after 7] -- up rack.yaml`.
+ * - `--kill-after N` kills the process, like a power cut, right after N journal records are on disk.
+ * - `--news-only` counts only records whose type and step are not in the journal yet.
+ * - `--full-after N` makes the disk full after N records.
+ * - `--leap 4:8760 --leap 9:-8760` shifts only this host's clock by that many hours after that many records.
  */
 const { values, positionals } = parseArgs({
   options: {
@@ -28,9 +30,10 @@ const { values, positionals } = parseArgs({
 let records = 0;
 const leaps = values.leap.map((leap) => leap.split(':').map(Number));
 const clock = await followTime();
-// An install is hundreds of handshakes, and the usual hybrid with ML-KEM doubles their cost. Who measures gets the usual one.
+// An install makes hundreds of handshakes, and the default ML-KEM hybrid doubles their cost. Benchmarks run on the
+// system clock and keep the default.
 if (clock !== systemClock) tls.DEFAULT_ECDH_CURVE = 'X25519';
-/** Of all leaps so far. */
+/** The sum of all clock leaps so far. */
 const aheadMillis = () =>
   leaps.reduce((sum, [after = 0, hours = 0]) => (records >= after ? sum + hours * 3_600_000 : sum), 0);
 let known: Set<string> | undefined;
@@ -46,7 +49,7 @@ const world: World = {
     monotonic: () => clock.monotonic(),
     sleep: (span, signal) => clock.sleep(span, signal),
   },
-  // The clock of this computer is not the one of the rack.
+  // The simulation does not use the host's clock, so its synchronization is irrelevant.
   host: { ...nodeWorld.host, isClockSynchronized: async () => true },
   files: {
     ...nodeWorld.files,
@@ -56,7 +59,7 @@ const world: World = {
         const lines = ((await nodeWorld.files.readText(path)) ?? '').split('\n');
         known = new Set(lines.filter((line) => line !== '').map(kindOf));
       }
-      // The system's own answer, for this file.
+      // Writing to /dev/full produces a real ENOSPC, reported for the journal's path.
       if (isJournal && records === Number(values['full-after']))
         await tryLog(path, 'written', () => appendFile('/dev/full', text));
       await nodeWorld.files.appendDurably(path, text);

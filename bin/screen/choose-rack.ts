@@ -4,17 +4,17 @@ import { stateDirectoryOf } from '../session/paths/state-paths.ts';
 import { rackFileHere } from '../session/rack/rack-file-argument.ts';
 import type { World } from '../session/world.ts';
 
-/** The rack that is looked at; nothing of it where this person has none yet. */
+/** The rack selected in the TUI. Empty if the user has no rack yet. */
 export interface Chosen {
   readonly rack?: string;
-  /** As it is typed. */
+  /** Path of the rack file, as it would be typed. */
   readonly rackFile?: string;
   readonly stateDirectory?: string;
   /** The value of --state, if it was given. */
   readonly state?: string;
 }
 
-/** The rack whose file lies in this folder. */
+/** Selects the rack whose rack file is in the working directory. */
 export async function chooseHere(world: World): Promise<Chosen> {
   const rackFile = await rackFileHere(world);
   if (rackFile === undefined) return {};
@@ -22,7 +22,7 @@ export async function chooseHere(world: World): Promise<Chosen> {
   return { rack: basename(stateDirectory), rackFile, stateDirectory };
 }
 
-/** A rack by its name: without its rack file only its runs and its journal can be looked at. */
+/** Selects a rack by name. Without its rack file, only its runs and journal can be shown. */
 export async function chooseRack(rack: string, world: World): Promise<Chosen> {
   const here = await chooseHere(world);
   return here.rack === rack ? here : { rack, stateDirectory: stateDirectoryOf(rack, world.env) };

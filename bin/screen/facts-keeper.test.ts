@@ -5,7 +5,7 @@ import { FactsKeeper } from './facts-keeper.ts';
 import { openReader } from './open-reader.ts';
 import type { Question } from './rack-readings.ts';
 
-it('keeps what it knew and says why when the thread that reads has died, until it is answered again', async () => {
+it('keeps the last value and reports the error when the reader thread dies, until a read succeeds', async () => {
   const asked: Question[] = [];
   let answer = async (): Promise<unknown> => ({ value: 'old' });
   const ask = (question: unknown) => {
@@ -15,7 +15,7 @@ it('keeps what it knew and says why when the thread that reads has died, until i
   const world = Object.assign(new CliWorld(), { openThread: async () => ({ ask, close: async () => undefined }) });
   const keeper = new FactsKeeper(world, await openReader(world), { interfaces: [], isReadOnly: true }, () => undefined);
   const look = async () => {
-    keeper.askAll();
+    keeper.invalidateAll();
     keeper.look({ page: 'storage' });
     await setImmediate();
     return keeper.facts.storage;

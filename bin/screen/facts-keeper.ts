@@ -6,7 +6,7 @@ import { followRuns } from './follow-runs.ts';
 import type { Reader } from './open-reader.ts';
 import { type Part, sources } from './rack-readings.ts';
 
-/** What each page is drawn from, beside the events of the run. */
+/** The data that each page needs besides the run's events. */
 const partsOf: Readonly<Partial<Record<PageName, readonly Part[]>>> = {
   racks: ['places', 'machines', 'racks'],
   machines: ['places', 'machines'],
@@ -17,13 +17,15 @@ const partsOf: Readonly<Partial<Record<PageName, readonly Part[]>>> = {
   journal: ['journal'],
 };
 
-/** The title of every page counts the troubles; while nobody looks at them they are asked for this much less often. */
+/**
+ * Every page title shows the problem count, so checks are always polled, but this much less often when not on screen.
+ */
 const seldom = 3;
 
-/** `isAwaited`: it is no news about what is shown already. */
+/** `isAwaited` is true if the page is waiting for this data, and false for an update to data already shown. */
 type OnChange = (change: { readonly isAwaited: boolean }) => void;
 
-/** Keeps what is known of the chosen rack as fresh as the page that is looked at needs it. Asks, and never writes. */
+/** Polls the selected rack's data as often as the current page needs it. Read-only. */
 export class FactsKeeper {
   facts: RackFacts;
   readonly #world: World;
@@ -32,7 +34,7 @@ export class FactsKeeper {
   #chosen: Chosen = {};
   #following = new AbortController();
   #kernel: { readonly machine: string; readonly following: AbortController } | undefined;
-  /** When each part was answered last, by the steady clock; for ever in the future while it is asked. */
+  /** Monotonic time of each part's last response. Infinity while a request is in flight. */
   readonly #answered = new Map<Part, number>();
 
   constructor(world: World, reader: Reader, fixed: Pick<RackFacts, 'interfaces' | 'isReadOnly'>, onChange: OnChange) {
@@ -42,7 +44,7 @@ export class FactsKeeper {
     this.facts = { ...noFacts, ...fixed };
   }
 
-  /** Forgets the rack that was looked at before. */
+  /** Switches to another rack and discards the previous rack's data. */
   choose(chosen: Chosen): void {
     this.close();
     this.#following = new AbortController();
@@ -58,11 +60,11 @@ export class FactsKeeper {
     };
     this.#onChange({ isAwaited: true });
     this.#answered.clear();
-    // A log that cannot be read shows no run, and all else goes on.
+    // If the event log is unreadable, no run is shown and the other pages keep working.
     this.#follow(chosen, this.#following.signal).catch(() => undefined);
   }
 
-  /** Asks for what this page shows, where it is time to. */
+  /** Starts a refresh of each part that this page shows and that is due. */
   look({ page, machine }: Pick<Place, 'page' | 'machine'>): void {
     if (machine !== this.#kernel?.machine) this.#followKernel(machine);
     const shown = partsOf[page] ?? [];
@@ -72,14 +74,14 @@ export class FactsKeeper {
       const pause = Math.max(every, everyByMachine * machines) * (shown.includes(part) ? 1 : seldom);
       const answered = this.#answered.get(part);
       const age = answered === undefined ? Number.POSITIVE_INFINITY : this.#world.clock.monotonic() - answered;
-      // Gates take a minute to answer: for so long those of the morning would pass for the present.
+      // Gates take a minute to evaluate. Clear old results so that they are not mistaken for current ones meanwhile.
       if (part === 'gates' && age > seldom * pause) this.#change({ gates: {} });
       if (age >= pause) void this.#ask(part);
     }
   }
 
-  /** Everything may have changed: it is asked for again as soon as somebody looks. */
-  askAll(): void {
+  /** Marks all data as stale, so that it is refreshed the next time it is shown. */
+  invalidateAll(): void {
     for (const [part, at] of this.#answered) if (Number.isFinite(at)) this.#answered.delete(part);
   }
 
@@ -93,7 +95,7 @@ export class FactsKeeper {
     this.#kernel = machine === undefined ? undefined : { machine, following: new AbortController() };
     this.#change({ kernel: {} });
     const { rackFile, state } = this.#chosen;
-    // A stranger goes by his MAC address, and we have no keys to his log.
+    // An unknown machine is identified by its MAC address, and there are no credentials for reading its log.
     if (this.#kernel === undefined || machine === undefined || rackFile === undefined || machine.includes(':')) return;
     const { signal } = this.#kernel.following;
     const wishes = { follow: true, tail: -1, signal, ...(state === undefined ? {} : { state }) };
@@ -107,9 +109,9 @@ export class FactsKeeper {
   async #ask(part: Part): Promise<void> {
     const chosen = this.#chosen;
     this.#answered.set(part, Number.POSITIVE_INFINITY);
-    const { isAtWork, [part]: before } = this.facts;
+    const { isRackBusy, [part]: before } = this.facts;
     const isFirst = before.value === undefined;
-    const reading = await this.#reader.read({ part, chosen, isAtWork, isFirst });
+    const reading = await this.#reader.read({ part, chosen, isRackBusy, isFirst });
     if (chosen !== this.#chosen) return;
     this.#answered.set(part, this.#world.clock.monotonic());
     this.#change({ [part]: reading.problem === undefined ? reading : { ...before, ...reading } }, isFirst);
@@ -118,9 +120,9 @@ export class FactsKeeper {
   async #follow({ stateDirectory }: Chosen, signal: AbortSignal): Promise<void> {
     if (stateDirectory === undefined) return;
     const isAlive = async () => {
-      const isAtWork = (await this.#world.writerOf(stateDirectory)) !== undefined;
-      if (isAtWork !== this.facts.isAtWork && !signal.aborted) this.#change({ isAtWork });
-      return isAtWork;
+      const isRackBusy = (await this.#world.writerOf(stateDirectory)) !== undefined;
+      if (isRackBusy !== this.facts.isRackBusy && !signal.aborted) this.#change({ isRackBusy });
+      return isRackBusy;
     };
     let endedAt = '';
     for await (const event of followRuns(stateDirectory, this.#world, isAlive, signal)) {
@@ -128,7 +130,7 @@ export class FactsKeeper {
       this.#change({ run: foldView(this.facts.run, event) }, false);
       if (event.type !== 'run.finished' || event.at === endedAt) continue;
       endedAt = event.at;
-      this.askAll();
+      this.invalidateAll();
     }
   }
 

@@ -3,7 +3,7 @@ import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import type { Reading } from '../../ui/pages/index.ts';
 import { followKernel } from './follow-kernel.ts';
 
-it('keeps the last words of a machine that boots until it has new ones, and says that nothing comes', async () => {
+it('keeps the last lines of a rebooting machine until new ones arrive, and reports the disconnect', async () => {
   const leaving = new AbortController();
   const told: Reading<readonly string[]>[] = [];
   const lives = [['panic'], [], ['Linux']];

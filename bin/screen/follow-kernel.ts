@@ -7,8 +7,8 @@ const keptLines = 40;
 const beforeNextTry = seconds(5);
 
 /**
- * Tells the last lines of a log whenever there is a new one, until the signal aborts. A machine that boots ends its log: the lines stay,
- * with the reason, until it tells a new one from its beginning.
+ * Reports the tail of a log on every new line until the signal aborts. A reboot ends the stream; the last lines are
+ * then kept, with the reason, until the new log starts.
  */
 export async function followKernel(
   read: (onLine: (line: string) => void) => Promise<void>,
@@ -24,10 +24,10 @@ export async function followKernel(
       value = lines = [...lines, line].slice(-keptLines);
       tellWhileWanted({ value });
     }).then(
-      () => 'the machine has ended it',
+      () => 'the machine closed the connection',
       (thrown: unknown) => faultFrom(thrown).message,
     );
-    tellWhileWanted({ value, problem: `Nothing comes now: ${why}` });
+    tellWhileWanted({ value, problem: `Log stream interrupted: ${why}` });
     await clock.sleep(beforeNextTry, signal);
   }
 }

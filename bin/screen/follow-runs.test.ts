@@ -10,7 +10,7 @@ const runOf = (command: string, at: string) =>
     .map((event) => `${JSON.stringify(event)}\n`)
     .join('');
 
-it('tells a run that has come and gone between two looks, and each run once', async () => {
+it('reports each run once, including one that starts and ends between two polls', async () => {
   const files = new MemoryFiles();
   const leaving = new AbortController();
   await files.appendDurably('/state/events.jsonl', runOf('up', '2026-01-01T10:00:00Z'));

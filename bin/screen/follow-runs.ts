@@ -4,7 +4,10 @@ import { seconds } from '../../core/values/millis.ts';
 import { followEvents } from '../session/printing/follow-events.ts';
 import { eventLogPath } from '../session/record-events.ts';
 
-/** The events of the last run on a rack, then those of every run that comes after it, until the signal aborts. `isAlive` is asked all the while. */
+/**
+ * Yields the events of a rack's last run, then those of every later run, until the signal aborts. `isAlive` is polled
+ * throughout.
+ */
 export async function* followRuns(
   stateDirectory: string,
   world: { readonly files: Pick<Files, 'open'>; readonly clock: Pick<Clock, 'sleep'> },
@@ -14,7 +17,7 @@ export async function* followRuns(
   const path = eventLogPath(stateDirectory);
   let toldBytes: number | undefined;
   while (!signal.aborted) {
-    // A short run may have come and gone since the last look.
+    // A short run may have started and ended since the last poll.
     const file = await world.files.open(path);
     await file?.close();
     const bytes = file?.sizeBytes ?? 0;

@@ -1,14 +1,17 @@
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 
-/** What is told of times is at most this old. */
+/** Maximum time between frames, so that displayed durations stay current. */
 export const oldestFrame = seconds(1);
 
-/** At most ten frames a second that no key has asked for, and fewer where they take long: drawing them is to take a fifteenth of the time. */
+/**
+ * Delay before the next frame that no key triggered: at most ten per second, and fewer when frames are slow, so that
+ * drawing takes a fifteenth of the time.
+ */
 export const restAfterFrame = (took: Millis): Millis => millis(Math.min(oldestFrame, Math.max(100, 14 * took)));
 
 /**
- * While somebody types, each key brings the news along: a frame of their own would stand in the way of the next key. What a page
- * has been waiting for is drawn at once.
+ * Whether a change gets its own frame. While the user types, updates are drawn with the next key's frame, because an
+ * extra frame would delay that key. Data that the page is waiting for is drawn immediately.
  */
 export const isWorthFrame = ({ isAwaited }: { readonly isAwaited: boolean }, sinceKey: Millis): boolean =>
   isAwaited || sinceKey >= oldestFrame;

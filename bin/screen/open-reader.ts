@@ -4,12 +4,12 @@ import type { World } from '../session/world.ts';
 import { type Question, readPart } from './rack-readings.ts';
 
 export interface Reader {
-  /** Never rejects: what has gone wrong is the problem of the reading. */
+  /** Never rejects: an error is returned as the reading's `problem`. */
   read(question: Question): Promise<Reading<unknown>>;
   close(): Promise<void>;
 }
 
-/** Reads in a thread of its own where the world has threads: a key is not to wait while a thousand machines are gone through. */
+/** Opens a reader in a worker thread, if available, so that processing a thousand machines does not block input. */
 export async function openReader(world: World): Promise<Reader> {
   const thread = await world.openThread?.(new URL('reading-thread.js', import.meta.url));
   if (thread === undefined) return { read: (question) => readPart(question, world), close: async () => undefined };

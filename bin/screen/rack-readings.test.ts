@@ -3,9 +3,9 @@ import { CliWorld } from '../../test/fakes/cli-world.ts';
 import { readPart } from './rack-readings.ts';
 import { runScreen } from './run-screen.ts';
 
-const first = { isAtWork: false, isFirst: true };
+const first = { isRackBusy: false, isFirst: true };
 
-it('shows first of all that a journal is broken, where it would look whole and short', async () => {
+it('shows a corrupt journal first, so that it does not look intact and short', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/state/journal.jsonl', 'no entry\n', 0o600);
   expect(await readPart({ part: 'journal', chosen: { stateDirectory: '/state' }, ...first }, world)).toMatchObject({
@@ -13,14 +13,14 @@ it('shows first of all that a journal is broken, where it would look whole and s
   });
 });
 
-it('says why nobody is asked about a rack whose file is not here', async () => {
+it('explains that a rack cannot be queried without its rack file', async () => {
   for (const part of ['checks', 'storage', 'platform'] as const)
     expect((await readPart({ part, chosen: { rack: 'rack-7' }, ...first }, new CliWorld())).problem).toMatch(
       /rack file/,
     );
 });
 
-it('tells what is wrong with a rack file that names no rack, as every command does', async () => {
+it('reports an invalid rack file as the commands do', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/work/rack.yaml', 'kind: [', 0o600);
   expect(await runScreen({ readonly: false }, world)).toBe(4);

@@ -9,28 +9,28 @@ import type { Listing } from '../session/printing/print-listing.ts';
 import type { World } from '../session/world.ts';
 import type { Chosen } from './choose-rack.ts';
 
-/** The parts of what the screen shows that have to be asked for again and again. */
+/** The parts of the TUI's data that are polled. */
 export type Part = 'racks' | 'places' | 'machines' | 'checks' | 'gates' | 'storage' | 'platform' | 'journal' | 'boots';
 
-/** Plain data, because another thread may answer it. */
+/** A read request. Plain data, because it may be sent to a worker thread. */
 export interface Question {
   readonly part: Part;
   readonly chosen: Chosen;
-  /** Somebody has the rack. */
-  readonly isAtWork: boolean;
-  /** Nothing of this part is shown yet. */
+  /** A process holds the rack lock. */
+  readonly isRackBusy: boolean;
+  /** No data has been shown for this part yet. */
   readonly isFirst: boolean;
 }
 
 interface Source<Name extends Part> {
-  /** While a page shows it, how long after an answer it is asked again. */
+  /** Delay between a response and the next poll, while a page shows this part. */
   readonly every: Millis;
-  /** Each machine costs, so a large rack is asked less often: at least so long for each of them. */
+  /** Minimum delay per machine, so that large racks are polled less often. */
   readonly everyByMachine?: Millis;
   readonly read: (chosen: Chosen, world: World, asked: Question) => Promise<RackFacts[Name]['value'] | undefined>;
 }
 
-/** How each part is read: by what its command does, too. What is loaded for it is loaded when a page asks. */
+/** How each part is read, using the same code as the matching command. Modules load when a page first needs them. */
 export const sources: { readonly [Name in Part]: Source<Name> } = {
   racks: {
     every: seconds(5),
@@ -39,7 +39,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
       const { items } = await racksOf(world);
       return items.map(({ name, pid, lastEventAt = 'never', outcome = 'unknown' }) => ({
         name,
-        now: pid === undefined ? 'idle' : `process ${pid} at work`,
+        now: pid === undefined ? 'idle' : `running (pid ${pid})`,
         lastSeen: lastEventAt,
         outcome: pid === undefined ? outcome : '',
       }));
@@ -61,11 +61,11 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
   machines: {
     every: seconds(10),
     everyByMachine: millis(60),
-    // Whoever is at work reads them himself, and is not to be held up.
-    read: async ({ rackFile, ...chosen }, world, { isAtWork }) => {
+    // An active run queries the machines itself, so use the cache to avoid slowing it down.
+    read: async ({ rackFile, ...chosen }, world, { isRackBusy }) => {
       if (rackFile === undefined) return [];
       const { collectMachines } = await import('../session/rack/collect-machines.ts');
-      return (await collectMachines(rackFile, { ...stateOf(chosen), cached: isAtWork, keeps: false }, world)).items;
+      return (await collectMachines(rackFile, { ...stateOf(chosen), cached: isRackBusy, keeps: false }, world)).items;
     },
   },
   checks: {
@@ -78,7 +78,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     },
   },
   gates: {
-    // Each machine is asked by each of them, and some look for half a minute.
+    // Every gate queries every machine, and some sample for 30 s.
     every: minutes(2),
     everyByMachine: seconds(1),
     read: async ({ rackFile, ...chosen }, world) => {
@@ -92,7 +92,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     read: async ({ rackFile, ...chosen }, world, { isFirst }) => {
       if (rackFile === undefined) return undefined;
       const { hasTrouble, listStorage } = await import('../actions/storage/storage-status.ts');
-      // The rate of a resync takes a second look, for which an empty page does not wait.
+      // The resync rate needs a second sample, which the first render does not wait for.
       const second = isFirst ? undefined : { clock: world.clock };
       const listing = await listStorage(rackFile, world, stateOf(chosen), second);
       return listed(listing, hasTrouble, ({ node }) => [node]);
@@ -132,7 +132,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     },
   },
   boots: {
-    // The run that is under way tells its own.
+    // The active run reports its own boots through events.
     every: minutes(10),
     read: async ({ stateDirectory }, world) => {
       if (stateDirectory === undefined) return undefined;
@@ -144,7 +144,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
 
 const stateOf = ({ state }: Pick<Chosen, 'state'>) => (state === undefined ? {} : { state });
 
-/** What a part says now; where nobody can tell, why. */
+/** Reads one part and returns its value, or the reason it is unavailable. */
 export async function readPart(asked: Question, world: World): Promise<Reading<unknown>> {
   const { part, chosen } = asked;
   try {
@@ -152,13 +152,13 @@ export async function readPart(asked: Question, world: World): Promise<Reading<u
     if (value !== undefined) return { value };
     return part === 'places'
       ? {}
-      : { problem: 'Only its rack file lets anybody ask: open the screen in the folder that has it.' };
+      : { problem: 'This page needs the rack file. Open the TUI in the directory that contains it.' };
   } catch (thrown) {
     return { problem: faultFrom(thrown).message };
   }
 }
 
-/** The same columns that the command prints without `-o wide`. */
+/** Converts a listing to the columns that its command prints without `-o wide`. */
 function listed<Item>(
   { items, columns, nameOf }: Listing<Item>,
   isTrouble: (item: Item) => boolean,

@@ -19,7 +19,10 @@ interface Opening {
   readonly isReadOnly: boolean;
 }
 
-/** The screen on the rack file of this folder, else on the racks that this computer knows. Ends with 0, or as a rack file that names no rack does. */
+/**
+ * Opens the TUI on the rack file in the working directory, or on the list of known racks. Exits with 0, or with the
+ * fault's code if the rack file is invalid.
+ */
 export const runScreen = ({ readonly: isReadOnly }: ScreenFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const chosen = await chooseHere(world);
@@ -28,14 +31,14 @@ export const runScreen = ({ readonly: isReadOnly }: ScreenFlags, world: World): 
   });
 
 /**
- * The screen that stays open until somebody leaves; gives what it showed last. It takes no lock and writes on no machine; what is
- * chosen on it runs as the command that it shows, on the same terminal.
+ * Runs the TUI until the user quits and returns the last data shown. The TUI takes no lock and changes no machine: each
+ * action runs as the displayed command, on the same terminal.
  */
 export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: World): Promise<RackFacts> {
   const { clock, env, out, input } = world;
   const leaving = new AbortController();
   let isLent = false;
-  // While a command has the terminal, Ctrl-C is for it.
+  // While a command has the terminal, Ctrl-C goes to that command.
   const forget = world.onInterrupt((isOrder) => (isOrder || !isLent ? leaving.abort() : undefined));
   let isDirty = true;
   const network = world.network.interfaces().filter(({ ipv4 }) => ipv4.length > 0);
@@ -80,11 +83,11 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
     else if (deed.kind === 'open') keeper.choose(await chooseRack(deed.rack, world));
     else {
       isLent = true;
-      await terminal.lend(deed.words, async () => `It ended with exit code ${await world.runHere(deed.words)}.`);
+      await terminal.lend(deed.words, async () => `Exited with code ${await world.runHere(deed.words)}.`);
       isLent = false;
-      // It may have written the first rack file of this folder.
+      // The command may have created a rack file in this directory.
       if (keeper.facts.rackFile === undefined) keeper.choose(await chooseHere(world));
-      keeper.askAll();
+      keeper.invalidateAll();
     }
   };
 
@@ -110,7 +113,7 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
     await terminal.close();
     await reader.close();
   }
-  const { isAtWork, run } = keeper.facts;
-  if (isAtWork && run.outcome === undefined) world.out.write(`The run goes on: ${run.command}\n`);
+  const { isRackBusy, run } = keeper.facts;
+  if (isRackBusy && run.outcome === undefined) world.out.write(`Still running: ${run.command}\n`);
   return keeper.facts;
 }

@@ -2,14 +2,14 @@ import type { Command } from 'commander';
 import type { ExitCode } from '../../core/fault.ts';
 import type { World } from './world.ts';
 
-/** What a command of the command line is given. */
+/** The context passed to every command. */
 export interface Cli {
   readonly world: World;
-  /** The command line as typed, in a form that a shell takes. */
+  /** The command line as typed, shell-quoted. */
   readonly typed: string;
-  /** Says how the command ended. */
+  /** Sets the command's exit code. */
   readonly end: (exitCode: ExitCode) => void;
 }
 
-/** Adds one command, with its options and what it does, to the program. */
+/** Registers one command, with its options and action. */
 export type AddCommand = (program: Command, cli: Cli) => void;

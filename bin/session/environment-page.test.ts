@@ -7,18 +7,18 @@ const sources = globSync('{core,pxe,talos,cluster,rack,installer,agent,ui,bin}/*
   .map((path) => readFileSync(path, 'utf8'))
   .filter((text) => /\benv\b/.test(text));
 
-/** Set by us for React, before it is loaded. */
+/** Set by Rackwright itself before React loads. */
 const written = ['NODE_ENV'];
 
-describe('the page of environment variables', () => {
-  it('has every variable that is read, and no other', () => {
+describe('the environment variable reference', () => {
+  it('lists exactly the variables that are read', () => {
     const asked = /(?:\benv\[|\bisSet\()'([A-Z][A-Z_]+)'|'(LC_[A-Z]+|LANG)'/g;
     const read = new Set(sources.flatMap((text) => [...text.matchAll(asked)].map(([, one, other]) => one ?? other)));
     const told = [...page.matchAll(/^\|([^|]+)\|/gm)].flatMap(([, cell = '']) => cell.match(/[A-Z][A-Z_]+/g) ?? []);
     expect([...new Set(told)].toSorted()).toEqual([...read].filter((name) => !written.includes(name ?? '')).toSorted());
   });
 
-  it('is told of by no variable that is reached in another way', () => {
+  it('is not bypassed by another way of reading the environment', () => {
     for (const text of sources) expect(text).not.toMatch(/\benv\.[A-Z]/);
   });
 });

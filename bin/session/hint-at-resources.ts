@@ -3,8 +3,8 @@ import { printLines } from './printing/print-lines.ts';
 import type { World } from './world.ts';
 
 /**
- * Says so when a `kustomization.yaml` of the operator's own does not name a folder that was written beside it. Without such a file
- * Flux takes every folder that has one.
+ * Warns if the user's own `kustomization.yaml` does not list a folder that was written next to it. Without that file,
+ * Flux includes every folder that has a kustomization.
  */
 export async function hintAtResources(
   to: string,
@@ -12,7 +12,9 @@ export async function hintAtResources(
   world: Pick<World, 'files' | 'workingDirectory' | 'out' | 'env'>,
 ): Promise<void> {
   if (!(await lacksResource(to, folder, world))) return;
-  printLines(world, [`${join(to, 'kustomization.yaml')} does not name it yet: add \`- ${folder}\` to its resources.`]);
+  printLines(world, [
+    `${join(to, 'kustomization.yaml')} does not include it yet: add \`- ${folder}\` to its resources.`,
+  ]);
 }
 
 export async function lacksResource(

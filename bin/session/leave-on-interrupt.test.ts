@@ -4,7 +4,7 @@ import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { leaveOnInterrupt } from './leave-on-interrupt.ts';
 
 describe('leaveOnInterrupt', () => {
-  it('pauses at the first request, stops at the second, and ends the process at the third', () => {
+  it('pauses on the first interrupt, stops on the second and exits on the third', () => {
     let interrupt = (_: boolean) => {};
     const said: string[] = [];
     const leaving = leaveOnInterrupt(
@@ -30,7 +30,7 @@ describe('leaveOnInterrupt', () => {
     expect(said).toEqual(['first', 'forgotten']);
   });
 
-  it('follows an order of the system within ten seconds, and asks nobody again once it has left', async () => {
+  it('exits within ten seconds of SIGTERM, and stops escalating once the command has ended', async () => {
     const endAfter = async (leavesAfter: number) => {
       const clock = new VirtualClock();
       let order = (_: boolean) => {};

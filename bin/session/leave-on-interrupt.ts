@@ -2,19 +2,21 @@ import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { World } from './world.ts';
 
 export interface Leaving {
-  /** First request: what is in flight is finished, nothing new is started. */
+  /** Aborted on the first interrupt: finish in-flight steps and start nothing new. */
   readonly pause: AbortSignal;
-  /** Second request: leave as soon as it is safe. */
+  /** Aborted on the second interrupt: stop as soon as it is safe. */
   readonly stop: AbortSignal;
-  /** Asks to leave as Ctrl-C does. */
+  /** Triggers an interrupt, as Ctrl-C does. */
   readonly leave: () => void;
   forget(): void;
 }
 
-/** An order to leave asks again by itself after so long: it is followed within ten seconds, and service managers wait longer. */
+/**
+ * SIGTERM escalates at this interval, so that the process exits within ten seconds, before a service manager kills it.
+ */
 const betweenRequests: Millis = seconds(4);
 
-/** Turns requests to leave into the two signals of the plan engine; the third one ends the process at once. */
+/** Maps interrupts to the plan engine's two abort signals. The third interrupt exits immediately. */
 export function leaveOnInterrupt(world: Pick<World, 'onInterrupt' | 'exit' | 'clock'>, onFirst: () => void): Leaving {
   const pause = new AbortController();
   const stop = new AbortController();

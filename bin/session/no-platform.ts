@@ -3,8 +3,8 @@ import { defineFault } from '../../core/fault.ts';
 export const noPlatform = defineFault<{ path: string }>('bin/no-platform', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `${path} names no platform that Rackwright renders`,
-  state: () => 'Nothing was done.',
+  title: ({ path }) => `${path} does not configure a platform that Rackwright renders`,
+  state: () => 'Nothing was changed.',
   remedy: () =>
-    'Put `platform: { profile: minimal }` into it; docs/platform.md has the other profiles, and what cozystack does by itself.',
+    'Add `platform: { profile: minimal }` to the rack file. See docs/platform.md for the other profiles and for what cozystack manages itself.',
 });

@@ -1,51 +1,50 @@
 import { InvalidArgumentError, Option } from 'commander';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 
-/** A gate, and why the operator goes on against it. */
+/** A gate ID and the operator's reason for overriding it. */
 export type GateReason = readonly [gate: string, reason: string];
 
-/** Values of an option that may be given several times. */
+/** Collects the values of a repeatable option. */
 export const collect = (value: string, values: readonly string[] = []): readonly string[] => [...values, value];
 
 export function parseMinutes(text: string): Millis {
   const count = Number(text);
-  if (!Number.isFinite(count) || count <= 0) throw new InvalidArgumentError('must be a number of minutes above 0');
+  if (!Number.isFinite(count) || count <= 0) throw new InvalidArgumentError('must be a positive number of minutes');
   return minutes(count);
 }
 
-/** What the journal keeps of why somebody went on. */
+/** Parses a non-empty reason, which is recorded in the journal. */
 export function parseReason(text: string): string {
-  if (text.trim() === '') throw new InvalidArgumentError('must say why');
+  if (text.trim() === '') throw new InvalidArgumentError('must be a non-empty reason');
   return text.trim();
 }
 
-/** `GATE=REASON`, each time. */
+/** Collects repeated `GATE=REASON` options. */
 export function collectGate(text: string, given: readonly GateReason[] = []): readonly GateReason[] {
   const [, gate = '', reason = ''] = /^([^=]*)=([^]*)$/.exec(text) ?? [];
-  if (gate === '' || reason.trim() === '')
-    throw new InvalidArgumentError('must be a gate, = and why it counts for nothing');
+  if (gate === '' || reason.trim() === '') throw new InvalidArgumentError('must be GATE=REASON');
   return [...given, [gate, reason.trim()]];
 }
 
-/** `KEY=VALUE`, each time; a value may have more of these signs. */
+/** Collects repeated `KEY=VALUE` options. The value may contain `=`. */
 export function collectValue(
   text: string,
   given: ReadonlyMap<string, string> = new Map(),
 ): ReadonlyMap<string, string> {
   const at = text.indexOf('=');
-  if (at < 1) throw new InvalidArgumentError('must be a name, = and a value');
+  if (at < 1) throw new InvalidArgumentError('must be KEY=VALUE');
   return new Map([...given, [text.slice(0, at), text.slice(at + 1)]]);
 }
 
 export function parseCount(text: string): number {
   const count = Number(text);
-  if (!Number.isInteger(count) || count < 1) throw new InvalidArgumentError('must be a whole number above 0');
+  if (!Number.isInteger(count) || count < 1) throw new InvalidArgumentError('must be a positive integer');
   return count;
 }
 
 const listOutputs = ['table', 'wide', 'json', 'yaml', 'name'] as const;
 export type ListOutput = (typeof listOutputs)[number];
 
-/** The forms that every list has. */
+/** The `--output` option shared by all list commands. */
 export const listOutput = (): Option =>
-  new Option('-o, --output <format>', 'how to show them').choices(listOutputs).default('table');
+  new Option('-o, --output <format>', 'output format').choices(listOutputs).default('table');

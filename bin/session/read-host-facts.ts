@@ -22,14 +22,14 @@ export interface HostPlace {
   readonly cacheDirectory: string;
 }
 
-/** A factory that takes longer is as good as away: images of 100 MB would not come from it. */
+/** Image Factory timeout. A factory that responds more slowly could not deliver 100 MB images either. */
 const patience = seconds(10);
 
 const architectures = ['amd64', 'arm64'] as const;
 
 const usualPorts = { dhcp: 67, proxyDhcp: 4011, tftp: 69, http: 8080 };
 
-/** Everything of this host that decides whether it can serve boots. */
+/** Collects the host facts that determine whether this host can serve network boots. */
 export async function readHostFacts(
   { spec, link, stateDirectory, directory, cacheDirectory }: HostPlace,
   world: World,
@@ -104,7 +104,7 @@ export async function readHostFacts(
   };
 }
 
-/** Where everything is in the cache nobody is asked: a place without a network is as good as any. */
+/** Probes the Image Factory only if an image is missing from the cache, so that an air-gapped site passes. */
 async function factoryOf(
   origin: string,
   cache: readonly AssetState[],
@@ -115,17 +115,20 @@ async function factoryOf(
   return { origin, isNeeded: true, ...(why === undefined ? {} : { why }) };
 }
 
-/** For which there is a UKI, or an image that is to be fetched. */
+/** The architectures that have a UKI or a boot image to download. */
 const architecturesOf = ({ boot }: RackSpec) =>
   boot.assets?.architectures ?? architectures.filter((one) => boot.uki[one] !== undefined);
 
-/** Whether some machine is to go through iPXE, to Talos or to its disk, although its firmware might do without. */
+/**
+ * Whether any machine is configured to use iPXE, for Talos or for its local disk, even if its firmware could boot
+ * without.
+ */
 function wantsIpxe({ boot, machines, classes = {} }: RackSpec): boolean {
   const ways = [boot, ...machines.map((one) => one.boot), ...Object.values(classes).map((one) => one.boot)];
   return ways.some((way) => way?.through === 'ipxe' || way?.localDisk === 'exit' || way?.localDisk === 'sanboot');
 }
 
-/** Of the folder itself, or of the nearest one above it that is there. */
+/** Returns the free space of the folder, or of its nearest existing ancestor. */
 async function freeBytesNear(folder: string, { host }: World): Promise<number | undefined> {
   for (let at = folder; ; at = dirname(at)) {
     const free = await host.freeBytes(at);

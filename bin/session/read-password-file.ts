@@ -7,11 +7,11 @@ const noPassword = defineFault<{ path: string }>('bin/no-password', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path }) => `The first line of ${path} is empty`,
-  state: () => 'Nothing was sealed.',
-  remedy: () => 'Write the password there, and nothing else.',
+  state: () => 'No credentials were stored.',
+  remedy: () => 'Put only the password on the first line of the file.',
 });
 
-/** The first line of a file that was named on the command line, where a password itself would be seen by all. Fault `bin/no-password`. */
+/** Reads a password from a file's first line, since arguments are visible to other users. Throws `bin/no-password`. */
 export async function readPasswordFile(path: string, { files, workingDirectory }: World): Promise<string> {
   const text = await files.readText(resolve(workingDirectory, path));
   if (text === undefined) throw fileMissing({ path });

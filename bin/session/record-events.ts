@@ -1,25 +1,25 @@
 import type { Event, StampedEvent } from '../../core/event.ts';
 import type { Files } from '../../core/ports.ts';
 
-/** Where the events of a rack's runs are kept, in its state directory: a line of JSON each, run after run. */
+/** Returns the path of a rack's event log: one line of JSON per event, for all runs. */
 export const eventLogPath = (stateDirectory: string): string => `${stateDirectory}/events.jsonl`;
 
 export interface EventLog {
-  /** Returns at once; the event reaches the disk soon. */
+  /** Queues the event and returns immediately. */
   note(event: StampedEvent): void;
-  /** Resolves when everything noted is on the disk. */
+  /** Resolves when all queued events are on disk. */
   close(): Promise<void>;
 }
 
 /**
- * When the log has grown to this, earlier runs are forgotten, and what machines did on the network, which strangers can go on
- * with for ever; what counts of it is in the journal.
+ * Size at which the log is compacted. That drops earlier runs and older network events, which unknown machines can
+ * generate without limit. Anything that must persist is in the journal.
  */
 const enoughBytes = 16 * 1024 * 1024;
 
 /**
- * Keeps the events of a run, so that closing the screen loses nothing and others can look on. A log that cannot be written
- * is given up without a word: it is only there to be looked at, and what has to be known is in the journal.
+ * Records a run's events, so that they outlive the TUI and can be watched from another terminal. A write error silently
+ * disables the log: it is only for display, and required state is in the journal.
  */
 export async function recordEvents(
   stateDirectory: string,
@@ -31,7 +31,7 @@ export async function recordEvents(
   let writing: Promise<void> | undefined;
   let isLost = false;
   let sizeBytes = 0;
-  /** What this run did, the latest of each kind and thing; and the last of all else. */
+  /** What survives compaction: this run's latest event per type and subject, plus the most recent network events. */
   const outline = new Map<string, string>();
   const network: string[] = [];
   let networkBytes = 0;
@@ -52,7 +52,7 @@ export async function recordEvents(
     while (waiting.length > 0 && !isLost) {
       const lines = waiting.splice(0).join('');
       const isFull = sizeBytes + lines.length > mostBytes;
-      // Whatever waited is in the outline, too.
+      // The queued events are already in the outline.
       const text = isFull ? [...outline.values(), ...network].join('') : lines;
       sizeBytes = isFull ? text.length : sizeBytes + text.length;
       await (isFull ? files.writeAtomically(path, text, 0o600) : files.appendDurably(path, text)).catch(() => {
@@ -65,7 +65,7 @@ export async function recordEvents(
   const file = await files.open(path).catch(() => undefined);
   await file?.close();
   sizeBytes = file?.sizeBytes ?? 0;
-  // A crash may have left half a line, which must not take the first event of this run with it.
+  // Terminate any partial line left by a crash, so that it does not corrupt this run's first event.
   if (sizeBytes > 0) waiting.push('\n');
   return {
     note(event) {
@@ -89,7 +89,7 @@ const networkEvents: ReadonlySet<Event['type']> = new Set([
   'file.served',
 ]);
 
-/** What makes an event old once there is a later one with the same; `undefined` for what somebody does on the network. */
+/** Returns the key under which a later event supersedes an earlier one, or `undefined` for a network event. */
 function keyOf(event: StampedEvent): string | undefined {
   if ('mac' in event || networkEvents.has(event.type)) return undefined;
   const { type, step, check, machine, path } = event as StampedEvent & Partial<Record<string, string>>;

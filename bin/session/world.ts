@@ -16,16 +16,19 @@ import type { FaceOptions } from '../../ui/index.ts';
 import type { Thread } from '../adapters/host/open-thread.ts';
 import type { ReadHost } from '../adapters/host/read-host.ts';
 
-/** How much the operator wants to be told; set once, before a command runs. */
+/** The verbosity flags. Set once, before a command runs. */
 export interface Talk {
   quiet?: boolean;
   verbose?: boolean;
 }
 
-/** Everything outside of the program that a command may touch. Tests put a wall, a clock or a crash of their own in. */
+/**
+ * All I/O that a command may perform. Tests substitute their own adapters to isolate it, control time or inject
+ * crashes.
+ */
 export interface World {
   readonly network: Network;
-  /** This host, for the doctor. */
+  /** Host facts for `rackwright doctor`. */
   readonly host: ReadHost;
   readonly files: Files;
   readonly clock: Clock;
@@ -43,26 +46,29 @@ export interface World {
   readonly out: FaceOptions['out'];
   readonly err: FaceOptions['err'];
   readonly input: FaceOptions['input'];
-  /** Names of the folders in a folder; none when it is not there. */
+  /** Lists the subfolders of a folder. Empty if the folder does not exist. */
   foldersIn(directory: string): Promise<readonly string[]>;
-  /** Only one process works in a directory; fault `platform/held-by-another`. */
+  /** Locks a directory for this process. Throws `platform/held-by-another`. */
   lock(directory: string): Promise<{ readonly writer: JournalWriter; release(): Promise<void> }>;
-  /** The process that works in a directory; `undefined` when none does. */
+  /** Returns the PID that holds a directory's lock, or `undefined`. */
   writerOf(directory: string): Promise<number | undefined>;
   /**
-   * Calls back for each request to leave; gives the way to stop listening. `isOrder`: it comes from the system, which soon ends
-   * by force whoever is still there (SIGTERM), and not from an operator who can ask again (Ctrl-C).
+   * Registers an interrupt handler and returns a function that removes it. `isOrder` is true for SIGTERM, which is soon
+   * followed by a forced kill, and false for Ctrl-C, which the operator can repeat.
    */
   onInterrupt(callback: (isOrder: boolean) => void): () => void;
   /**
-   * Does what Ctrl-C does on this terminal, for whoever reads it as a key; `undefined` where this process must not read keys, because
-   * it is in the background: it would be stopped.
+   * Returns a function that does what Ctrl-C does, for code that reads it as a key. Returns `undefined` in a background
+   * process, which would be stopped if it read from the terminal.
    */
   interruptKey(): Promise<(() => void) | undefined>;
-  /** Runs this program with other words on the same terminal, and gives its exit code. */
+  /** Runs this program with other arguments on the same terminal and returns the exit code. */
   runHere(words: readonly string[]): Promise<number>;
-  /** Runs a module of this program beside this one. It finds the real world there, so a world that differs from that has none. */
+  /**
+   * Runs a module in a worker thread. The thread always uses the production adapters, so substituted ones must omit
+   * this.
+   */
   readonly openThread?: ((module: URL) => Promise<Thread>) | undefined;
-  /** Ends the process at once. */
+  /** Exits the process immediately. */
   exit(code: number): never;
 }

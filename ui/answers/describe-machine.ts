@@ -1,10 +1,11 @@
 import type { MachineReport } from '../../core/machines/machine-report.ts';
+import { plural } from '../../core/values/plural.ts';
 import type { Look } from '../text/look.ts';
 import { printable } from '../text/printable.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { renderAge, renderMebibytes } from './machine-table.ts';
 
-/** All that is known of a machine, for people; what is not known is said with the reason. */
+/** Renders a machine's details as text, with a reason for each unknown value. */
 export function describeMachine(machine: MachineReport, look: Pick<Look, 'isUtf8'>): string[] {
   return [
     ...identityLines(machine),
@@ -14,8 +15,8 @@ export function describeMachine(machine: MachineReport, look: Pick<Look, 'isUtf8
     ...section('Links', machine.links?.map(linkLine)),
     ...section('Disks', machine.disks?.flatMap(diskLines)),
     ...section(
-      'Left by an earlier install of Talos',
-      machine.leftovers?.map(({ partition, label, mayHold }) => `${label} on ${partition}: may hold ${mayHold}`),
+      'Leftovers from a previous Talos install',
+      machine.leftovers?.map(({ partition, label, mayHold }) => `${label} on ${partition}: may contain ${mayHold}`),
     ),
     ...section(
       'Unknown',
@@ -27,25 +28,25 @@ export function describeMachine(machine: MachineReport, look: Pick<Look, 'isUtf8
 function identityLines(machine: MachineReport): string[] {
   const { name, identity, identityReason, uuid, macs, state, stage, address, held, conflicts, boot, talos } = machine;
   return [
-    field('Name', name ?? 'none in a rack file'),
+    field('Name', name ?? 'not in a rack file'),
     field('Identity', identity + (identityReason === undefined ? '' : ` (${identityReason})`)),
     field('UUID', uuid),
     field('MAC addresses', macs.join(', ')),
     field('State', stage === undefined || stage === state ? state : `${state}, ${stage}`),
     ...(held === undefined ? [] : [field('Held', held)]),
     ...(machine.locked === undefined ? [] : [field('Locked', machine.locked)]),
-    ...conflicts.map(({ mac, others }) => field('Conflict', `${mac} is also of ${others.join(', ')}`)),
+    ...conflicts.map(({ mac, others }) => field('Conflict', `${mac} is also used by ${others.join(', ')}`)),
     field('Address', address),
     field('Last seen', seen(machine)),
     ...(boot === undefined
       ? []
-      : [field('Boot', `${boot.firmware}${boot.offered === undefined ? '' : `, was given ${boot.offered}`}`)]),
+      : [field('Boot', `${boot.firmware}${boot.offered === undefined ? '' : `, offered ${boot.offered}`}`)]),
     ...(talos === undefined
       ? []
       : [
           field('Talos', `${talos.version}, ${talos.mode}, read ${talos.readAt}`),
           ...(talos.fingerprint === undefined ? [] : [field('Fingerprint', talos.fingerprint)]),
-          field('Installed on', talos.systemDisk === undefined ? 'no disk' : `/dev/${talos.systemDisk}`),
+          field('System disk', talos.systemDisk === undefined ? 'none' : `/dev/${talos.systemDisk}`),
           ...talos.unmetConditions.map((condition) => field('Not ready', condition)),
         ]),
   ];
@@ -69,8 +70,8 @@ const processorLine = ({ socket, model, cores, threads, maxSpeedMHz }: Item<'pro
   words([
     socket,
     model ?? 'model unknown',
-    cores === undefined ? 'cores unknown' : `${cores} cores`,
-    threads === undefined ? undefined : `${threads} threads`,
+    cores === undefined ? 'cores unknown' : plural(cores, 'core'),
+    threads === undefined ? undefined : plural(threads, 'thread'),
     maxSpeedMHz === undefined ? undefined : `${maxSpeedMHz} MHz`,
   ]);
 
@@ -137,10 +138,10 @@ function diskLines({
     wwid === undefined ? undefined : `wwid ${wwid}`,
     slot === undefined ? undefined : `slot ${slot}`,
   ]);
-  if (signatures === undefined) return [known, '  nobody has read yet what is on it'];
+  if (signatures === undefined) return [known, '  contents not inspected yet'];
   return [
     known,
-    ...(signatures.length === 0 ? ['  blank, as far as Talos can tell'] : signatures.map((one) => `  ${one}`)),
+    ...(signatures.length === 0 ? ['  blank (Talos found no signatures)'] : signatures.map((one) => `  ${one}`)),
   ];
 }
 

@@ -34,16 +34,16 @@ const everyKind: readonly JournalRecord[] = [
 ];
 
 describe('describeRecord', () => {
-  it.each(everyKind.map((record) => [record.type, record] as const))('says %s in words', (_, record) => {
+  it.each(everyKind.map((record) => [record.type, record] as const))('describes %s', (_, record) => {
     expect(describeRecord(record)).toMatch(/^[^{}]+$/);
   });
 
-  it('shows what a later Rackwright has written as it is', () => {
+  it('shows a record from a later version as JSON', () => {
     const later = { type: 'machine.painted', colour: 'red' };
     expect(describeRecord(later as unknown as JournalRecord)).toBe(JSON.stringify(later));
   });
 
-  it('names the machine of each record that is about one', () => {
+  it('returns the machines that each record concerns', () => {
     const about = everyKind.filter((record) => machinesOf(record).includes('node-1')).map(({ type }) => type);
     const others = everyKind.map(({ type }) => type).filter((type) => !about.includes(type));
     expect(others).toEqual(['run.started', 'run.ended', 'journal.compacted']);

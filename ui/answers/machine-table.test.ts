@@ -17,9 +17,9 @@ const bare: MachineReport = {
 const look = { isUtf8: false };
 
 describe('renderMachineTable', () => {
-  it('shows what nobody knows as a question mark, and no value', () => {
+  it('shows an unknown value as a question mark', () => {
     const [head, line] = renderMachineTable([bare], { ...look, isWide: true });
-    expect(head).toMatch(/^NAME.*HELD-BECAUSE +LOCKED-BECAUSE$/);
+    expect(head).toMatch(/^NAME.*HOLD-REASON +LOCK-REASON$/);
     expect(line?.split(/ {3,}/)).toEqual([
       '-',
       'booting',
@@ -42,7 +42,7 @@ describe('renderMachineTable', () => {
     ]);
   });
 
-  it('lets no machine write to the terminal what it likes', () => {
+  it('replaces terminal control characters from machines', () => {
     const evil = { ...bare, system: { product: '\u{1b}[2J\nrm' } };
     const lines = [...renderMachineTable([evil], { ...look, isWide: false }), ...describeMachine(evil, look)];
     for (const line of lines) expect(line).toMatch(/^[ -~]*$/);
@@ -50,7 +50,7 @@ describe('renderMachineTable', () => {
 });
 
 describe('describeMachine', () => {
-  it('says of each thing that it is unknown, or why', () => {
+  it('marks each unknown value, with the reason', () => {
     const text = describeMachine({ ...bare, unknown: [{ fact: 'memory', why: 'it does not say' }] }, look).join('\n');
     for (const what of ['UUID: ', 'Vendor: ', 'Secure Boot: ', 'Memory: '])
       expect(text).toMatch(new RegExp(`${what} +unknown`));
@@ -58,11 +58,13 @@ describe('describeMachine', () => {
     expect(text).toContain('memory: it does not say');
   });
 
-  it('does not call a disk blank that nobody has read', () => {
+  it('does not report an uninspected disk as blank', () => {
     const disk = { name: 'sda', path: '/dev/sda', sizeBytes: '1000', rotational: false, readOnly: false };
-    expect(describeMachine({ ...bare, disks: [disk] }, look).join('\n')).toContain('nobody has read yet what is on it');
+    expect(describeMachine({ ...bare, disks: [disk] }, look).join('\n')).toContain('contents not inspected yet');
     const blank = { ...disk, signatures: [], contents: [] };
-    expect(describeMachine({ ...bare, disks: [blank] }, look).join('\n')).toContain('blank, as far as Talos can tell');
+    expect(describeMachine({ ...bare, disks: [blank] }, look).join('\n')).toContain(
+      'blank (Talos found no signatures)',
+    );
   });
 });
 

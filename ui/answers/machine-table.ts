@@ -1,4 +1,5 @@
 import type { MachineReport } from '../../core/machines/machine-report.ts';
+import { plural } from '../../core/values/plural.ts';
 import type { Look } from '../text/look.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { renderTable } from '../text/render-table.ts';
@@ -9,7 +10,7 @@ interface Column {
   readonly cell: (machine: MachineReport) => string;
 }
 
-/** What nobody knows is shown as that, never as a value. */
+/** Placeholder for an unknown value, which must never look like a real one. */
 const unknown = '?';
 const or = (value: string | number | undefined): string =>
   value === undefined || value === '' ? unknown : String(value);
@@ -45,11 +46,11 @@ const columns: readonly Column[] = [
     isWide: true,
     cell: ({ leftovers }) => (leftovers === undefined ? unknown : labelsOf(leftovers)),
   },
-  { head: 'HELD-BECAUSE', isWide: true, cell: ({ held }) => held ?? '-' },
-  { head: 'LOCKED-BECAUSE', isWide: true, cell: ({ locked }) => locked ?? '-' },
+  { head: 'HOLD-REASON', isWide: true, cell: ({ held }) => held ?? '-' },
+  { head: 'LOCK-REASON', isWide: true, cell: ({ locked }) => locked ?? '-' },
 ];
 
-/** Machines as a table, one a line; `isWide` adds what does not fit a small terminal. */
+/** Renders machines as a table. `isWide` adds the columns that do not fit a small terminal. */
 export function renderMachineTable(
   machines: readonly MachineReport[],
   { isWide, ...look }: Pick<Look, 'isUtf8'> & { readonly isWide: boolean },
@@ -67,7 +68,8 @@ const stateOf = (state: string, stage: string | undefined) =>
 
 function coresOf(processors: NonNullable<MachineReport['processors']>): string {
   if (processors.some(({ cores }) => cores === undefined)) return unknown;
-  return `${processors.reduce((sum, { cores = 0 }) => sum + cores, 0)} cores`;
+  const total = processors.reduce((sum, { cores = 0 }) => sum + cores, 0);
+  return plural(total, 'core');
 }
 
 function disksOf({ disks }: MachineReport): string {
@@ -80,11 +82,11 @@ function labelsOf(leftovers: NonNullable<MachineReport['leftovers']>): string {
   return leftovers.length === 0 ? '-' : leftovers.map(({ partition, label }) => `${label}:${partition}`).join(',');
 }
 
-/** Memory as it is sold, in powers of 1024: `64 GiB`. */
+/** Formats a memory size in binary units: `64 GiB`. */
 export const renderMebibytes = (count: number): string =>
   count < 1024 ? `${count} MiB` : `${Number((count / 1024).toPrecision(4))} GiB`;
 
-/** How long ago, in the largest unit that fits: `12s`, `5m`, `3h`, `9d`. */
+/** Formats an age in the largest unit that fits: `12s`, `5m`, `3h`, `9d`. */
 export function renderAge(seconds: number): string {
   if (seconds < 60) return `${seconds}s`;
   if (seconds < 3600) return `${Math.floor(seconds / 60)}m`;

@@ -1,6 +1,6 @@
 import type { FaultView, Place } from '../../core/fault.ts';
 
-/** A fault as lines: what happened, where, in what state things are, what to do next, and the code to look it up by. */
+/** Renders a fault as lines: title, locations, state, remedy and code. */
 export function renderFault(fault: FaultView): readonly [string, ...string[]] {
   const [first = '', ...more] = fault.title.split('\n');
   return [

@@ -9,7 +9,7 @@ const withDisk = (writes: PlannedDisk) => ({
 });
 
 describe('renderPlan', () => {
-  it('shows each machine, the disk that is written by its serial, what is lost, and the steps', () => {
+  it('shows each machine, the serial of its target disk, the data that is lost, and the steps', () => {
     expect(renderPlan(samplePlan)).toMatchInlineSnapshot(`
       "Plan 3f9c2a10b7d8 for rack-7
 
@@ -17,14 +17,14 @@ describe('renderPlan', () => {
           uuid 4c4c4544-0042-3510-8052-b4c04f593101, mac 52:54:00:00:00:01
           writes /dev/nvme0n1, serial S64FNX0R900001, 480 GB SAMSUNG
             MZQL2480HCJR-00A07
-          holds nothing that we know of
+          no existing data detected
 
       node-1 (worker): 10.0.0.102 -> 10.0.0.12
           uuid 4c4c4544-0042-3510-8052-b4c04f593102, mac 52:54:00:00:00:02
           writes /dev/sda, serial WD-WX42D70LAKF3, 1.92 TB
-          !! DESTROYS what is on it now: gpt, ext4 on sda2, lvm2-pv on sda3
+          !! DESTROYS existing data: gpt, ext4 on sda2, lvm2-pv on sda3
 
-      Steps, each as soon as those that it comes after are done:
+      Steps (each starts when its dependencies are done):
         1. cp-1: Install Talos
         2. node-1: Install Talos
         3. Bootstrap etcd
@@ -35,18 +35,18 @@ describe('renderPlan', () => {
     `);
   });
 
-  it('says which gates would hold the run back as things are, and for whom', () => {
+  it('lists the gates that would block the run now, with their machines', () => {
     const gate = { gate: 'neighbours', title: '', isFinal: false, machines: ['cp-1'] };
     expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'wait', says: 'node-9 is away' }] })).toContain(
-      '!! neighbours holds back cp-1: node-9 is away',
+      '!! neighbours delays cp-1: node-9 is away',
     );
-    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass' }] })).toContain('none objects.');
+    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass' }] })).toContain('Gates passed');
     expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass', says: 'node-9 is away' }] })).toContain(
       '!! neighbours is overridden for cp-1: node-9 is away',
     );
   });
 
-  it('names every disk of which a pool is made', () => {
+  it('names every disk of a pool', () => {
     const pool = ['S1', 'S2'].map((serial) => ({
       path: '/dev/sdb',
       serial,
@@ -56,35 +56,35 @@ describe('renderPlan', () => {
     const machines = samplePlan.machines.map(({ writes: _, ...machine }) => ({ ...machine, pool }));
     const text = renderPlan({ ...samplePlan, machines });
     expect(text).toMatch(/writes \/dev\/sdb, serial S1, 1.92 TB\n.*\n +writes \/dev\/sdb, serial S2/);
-    expect(text).toContain('4 disks will be written; no data was found there.');
+    expect(text).toContain('4 disks will be written; no existing data was found.');
   });
 
-  it('says once what is asked again right before its steps', () => {
+  it('lists each gate once', () => {
     const gates = [{ id: 'checks', title: 'the machine is fit' }];
     const steps = samplePlan.steps.map((step) => (step.machine === undefined ? step : { ...step, gates }));
     expect(renderPlan({ ...samplePlan, steps })).toContain(
-      'Asked once more right before the steps that need it:\n  the machine is fit (2 steps)\n',
+      'Gates, evaluated again right before their steps:\n  the machine is fit (2 steps)\n',
     );
   });
 
-  it('says how each machine is known, and next to the question whose certificate a yes covers', () => {
+  it('shows how each machine was verified, and repeats unverified ones at the prompt', () => {
     const known = (kind: MachineProof['kind']) =>
       renderPlan({
         ...samplePlan,
         machines: samplePlan.machines.map((machine) => ({
           ...machine,
           fingerprint: 'X',
-          known: { kind, because: 'of this' },
+          known: { kind, because: 'a reason' },
         })),
       });
-    expect(known('proven')).toContain('    proven: of this\n');
-    expect(known('compared')).toContain('    compared by you: of this\n');
-    expect(known('trusted')).toContain('    trusted because this network is: of this\n');
-    expect(known('trusted')).not.toContain('NOT COMPARED');
-    expect(known('claimed')).toMatch(/!! NOT COMPARED: of this.*!! NOT COMPARED: your yes .* cp-1, node-1/s);
+    expect(known('proven')).toContain('    verified: a reason\n');
+    expect(known('compared')).toContain('    verified by you: a reason\n');
+    expect(known('trusted')).toContain('    trusted network: a reason\n');
+    expect(known('trusted')).not.toContain('UNVERIFIED');
+    expect(known('claimed')).toMatch(/!! UNVERIFIED: a reason.*!! UNVERIFIED: by approving.* cp-1,\s+node-1/s);
   });
 
-  it('fits 80 columns whatever the names', () => {
+  it('fits 80 columns with long names', () => {
     const long = 'x'.repeat(200);
     const plan = {
       ...samplePlan,
@@ -99,39 +99,39 @@ describe('renderPlan', () => {
     for (const line of renderPlan(plan).split('\n')) expect(line.length).toBeLessThan(80);
   });
 
-  it('never cuts a serial number', () => {
+  it('never truncates a serial number', () => {
     const serial = Array.from({ length: 30 }, (_, index) => `S${index}-`).join('');
     const text = renderPlan(withDisk({ path: '/dev/sda', serial, sizeBytes: '1', signatures: [] }));
     expect(text.replaceAll(/\s/g, '')).toContain(serial);
   });
 
-  it('names the WWID where there is no serial, and says where there is neither', () => {
+  it('falls back to the WWID, and reports a disk that has neither', () => {
     const disk = { path: '/dev/sda', sizeBytes: '1', signatures: [] };
     expect(renderPlan(withDisk({ ...disk, wwid: 'naa.5000c500a1b2c3d4' }))).toContain('wwid naa.5000c500a1b2c3d4');
     expect(renderPlan(withDisk(disk))).toContain('no serial and no wwid');
   });
 
-  it('says loudly and twice that data would be lost, the second time after the steps', () => {
+  it('warns of data loss twice, the second time after the steps', () => {
     const lines = renderPlan(samplePlan).split('\n');
     const loud = lines.flatMap((line, index) => (line.includes('!!') ? [index] : []));
     expect(loud).toHaveLength(2);
     expect(loud[1]).toBeGreaterThan(lines.findIndex((line) => line.includes('Bootstrap etcd')));
   });
 
-  it('is not loud where the disks are blank', () => {
+  it('does not warn for blank disks', () => {
     const text = renderPlan(withDisk({ path: '/dev/sda', serial: 'A', sizeBytes: '1', signatures: [] }));
     expect(text).not.toContain('!!');
-    expect(text).toContain('1 disk will be written; no data was found there.');
+    expect(text).toContain('1 disk will be written; no existing data was found.');
   });
 
-  it('says that a machine with Talos on it keeps its disk', () => {
+  it('reports that an installed machine keeps its disk', () => {
     const machines = samplePlan.machines.map(({ writes: _, ...machine }) => machine);
     const text = renderPlan({ ...samplePlan, machines });
-    expect(text).toContain('writes no disk: Talos is installed');
-    expect(text).toContain('No disk will be written.');
+    expect(text).toContain('no disk is written: Talos is already installed');
+    expect(text).toContain('No disk will be wiped.');
   });
 
-  it('is plain ASCII, also where a disk is not', () => {
+  it('is plain ASCII even if a disk model is not', () => {
     const disk = { path: '/dev/sda', serial: 'A\u001b[2J', model: 'Größe…', sizeBytes: '1', signatures: ['a\nb'] };
     expect(renderPlan(withDisk(disk))).toMatch(/^[ -~\n]*$/);
   });
@@ -155,25 +155,25 @@ describe('renderPlan with checks', () => {
   };
   const text = renderPlan(checked);
 
-  it('says of each machine what failed and what to do, and counts the rest', () => {
+  it('shows failed checks with their remedy per machine, and counts the rest', () => {
     expect(text).toContain('    certificate c2hh\n');
-    expect(text).toContain('    checks: 1 passed; not known: memory\n');
-    expect(text).toContain('    writes no disk: held back by cpu\n');
+    expect(text).toContain('    checks: 1 passed; unknown: memory\n');
+    expect(text).toContain('    no disk is written: blocked by cpu\n');
     expect(text).toContain('    !! FAILED cpu: It has 0 cores.\n');
     expect(text).toContain('Use another.');
     expect(text).toContain('1 disk will be written');
   });
 
-  it('shows what goes on against a failed check, and why', () => {
-    expect(text).toMatch(/The rack as a whole:\n {4}goes on against vip: It is taken\. Reason given: it is mine\n/);
+  it('shows overridden checks with the reason', () => {
+    expect(text).toMatch(/Rack-wide checks:\n {4}overridden vip: It is taken\. Reason: it is mine\n/);
     expect(text).not.toContain('FAILED vip');
   });
 
-  it('says that a time is an estimate', () => {
-    expect(text).toContain('(estimate: 33 minutes)');
+  it('labels the duration as an estimate', () => {
+    expect(text).toContain('estimate: 33 minutes)');
   });
 
-  it('tells the essentials of a new config, and all of a change', () => {
+  it('shows the key values of a new config, and every value of a change', () => {
     const withChanges = (changes: { document: string; path: string; before?: string; after?: string }[]) =>
       renderPlan({ ...samplePlan, machines: samplePlan.machines.slice(0, 1).map((one) => ({ ...one, changes })) });
     const fresh = withChanges([
@@ -182,7 +182,7 @@ describe('renderPlan with checks', () => {
     ]);
     expect(fresh).toContain('machine.type controlplane');
     expect(fresh).not.toContain('machine.token');
-    expect(fresh).toContain('and 1 more value, all in the plan file');
+    expect(fresh).toContain('and 1 more value (see the plan file)');
     const change = withChanges([{ document: 'main', path: 'machine.sysctls.x', before: '1', after: '2' }]);
     expect(change).toContain('machine.sysctls.x - 1 + 2');
     expect(withChanges([])).toContain('config: no change');

@@ -8,6 +8,7 @@ import {
   type PlannedStep,
   type PlanView,
 } from '../../core/plan/plan-view.ts';
+import { plural } from '../../core/values/plural.ts';
 import { stepName } from '../run/step-name.ts';
 import { wrapText } from '../text/fit-text.ts';
 import { printable } from '../text/printable.ts';
@@ -18,9 +19,9 @@ const width = 79;
 const ascii = { isUtf8: false };
 
 /**
- * A plan as text for people, in plain ASCII and at most 79 columns: what each machine becomes, exactly which disk is
- * written and what is on it now, then the steps in their order, then what would be lost once more, next to the question.
- * Serial numbers and addresses are never cut.
+ * Renders a plan as plain ASCII of at most 79 columns: each machine with its target disks and their current contents,
+ * then the steps in order, then the data loss again, next to the prompt. Serial numbers and addresses are never
+ * truncated.
  */
 export function renderPlan(plan: PlanView): string {
   return [
@@ -38,7 +39,7 @@ export function renderPlan(plan: PlanView): string {
   ].join('\n');
 }
 
-/** The disks that hold something that the plan would destroy. */
+/** Returns the disks with existing data that the plan would destroy. */
 const disksWithLoss = (plan: PlanView) =>
   plan.machines.flatMap((machine) =>
     disksWritten(machine)
@@ -64,13 +65,13 @@ function machineLines(machine: PlannedMachine, checks: readonly CheckResult[]): 
 function proofLine({ kind, because }: MachineProof): string {
   switch (kind) {
     case 'proven':
-      return `proven: ${because}`;
+      return `verified: ${because}`;
     case 'compared':
-      return `compared by you: ${because}`;
+      return `verified by you: ${because}`;
     case 'trusted':
-      return `trusted because this network is: ${because}`;
+      return `trusted network: ${because}`;
     case 'claimed':
-      return `!! NOT COMPARED: ${because}; compare the certificate with the one on its console`;
+      return `!! UNVERIFIED: ${because}; compare the certificate fingerprint with the one on its console`;
   }
 }
 
@@ -78,16 +79,16 @@ function writeLines(machine: PlannedMachine): string[] {
   const disks = disksWritten(machine);
   if (disks.length > 0) return disks.flatMap(diskLines);
   const { blockedBy } = machine;
-  if (blockedBy === undefined) return ['    writes no disk: Talos is installed'];
-  return wrapped(`writes no disk: held back by ${blockedBy.join(', ')}`, '    ');
+  if (blockedBy === undefined) return ['    no disk is written: Talos is already installed'];
+  return wrapped(`no disk is written: blocked by ${blockedBy.join(', ')}`, '    ');
 }
 
-/** What failed, what goes on against a failure and why, and how many passed or are not known. */
+/** Lists failed checks, overridden checks with their reason, and a summary of passed and unknown ones. */
 function checkLines(checks: readonly CheckResult[]): string[] {
   if (checks.length === 0) return [];
   const unknown = checks.filter(({ status }) => status === 'unknown' || status === 'pending').map(({ check }) => check);
   const passed = checks.filter(({ status }) => status === 'pass').length;
-  const counts = `checks: ${passed} passed${unknown.length === 0 ? '' : `; not known: ${unknown.join(', ')}`}`;
+  const counts = `checks: ${passed} passed${unknown.length === 0 ? '' : `; unknown: ${unknown.join(', ')}`}`;
   return [
     ...checks
       .filter(isBlocking)
@@ -96,13 +97,13 @@ function checkLines(checks: readonly CheckResult[]): string[] {
         ...(hint === undefined ? [] : wrapped(hint, '       ')),
       ]),
     ...checks.flatMap(({ check, says, override }) =>
-      override === undefined ? [] : wrapped(`goes on against ${check}: ${says} Reason given: ${override}`, '    '),
+      override === undefined ? [] : wrapped(`overridden ${check}: ${says} Reason: ${override}`, '    '),
     ),
     ...wrapped(counts, '    '),
   ];
 }
 
-/** What says most of a config that is new as a whole; all of it is in the plan file. */
+/** The key values shown for an entirely new machine config. The plan file has the rest. */
 const essentials =
   /^main (machine\.(type|install\.|network\.(hostname|interfaces)|kubelet\.image)|cluster\.(clusterName|controlPlane\.endpoint|network\.cni))|^(Hostname|Link|Bond|VLAN|DHCP|Layer2VIP|UnattendedInstall|Resolver|TimeSync)\w*Config/;
 const mostChanges = 40;
@@ -118,19 +119,19 @@ function changeLines(changes: readonly PlannedChange[] | undefined): string[] {
     .slice(0, mostChanges);
   const rest = changes.length - told.length;
   return [
-    isNew ? '    config, new:' : '    config, against the one that it runs:',
+    isNew ? '    new machine config:' : '    machine config changes:',
     ...told.flatMap(({ document, path, before, after }) => {
       const where = document === 'main' ? path : `${document}: ${path}`;
       const what = [before === undefined ? [] : [`- ${before}`], after === undefined ? [] : [`+ ${after}`]].flat();
       return wrapped(`${where} ${isNew ? (after ?? '') : what.join(' ')}`, '      ');
     }),
-    ...(rest === 0 ? [] : [`      and ${count(rest, 'more value')}, all in the plan file`]),
+    ...(rest === 0 ? [] : [`      and ${plural(rest, 'more value')} (see the plan file)`]),
   ];
 }
 
 function rackCheckLines({ checks = [] }: PlanView): string[] {
   const lines = checkLines(checks.filter(({ machine }) => machine === undefined));
-  return lines.length === 0 ? [] : ['The rack as a whole:', ...lines, ''];
+  return lines.length === 0 ? [] : ['Rack-wide checks:', ...lines, ''];
 }
 
 function diskLines(disk: PlannedDisk): string[] {
@@ -139,15 +140,15 @@ function diskLines(disk: PlannedDisk): string[] {
   return [
     ...wrapped(`writes ${disk.path}, ${identityOf(disk)}, ${about.join(' ')}`, '    '),
     ...(disk.signatures.length === 0
-      ? ['    holds nothing that we know of']
-      : wrapped(`!! DESTROYS what is on it now: ${disk.signatures.join(', ')}`, '    ')),
+      ? ['    no existing data detected']
+      : wrapped(`!! DESTROYS existing data: ${disk.signatures.join(', ')}`, '    ')),
   ];
 }
 
 const stepsTitle = ({ estimatedMinutes = 0 }: PlanView): string =>
   estimatedMinutes === 0
-    ? 'Steps, each as soon as those that it comes after are done:'
-    : `Steps, each as soon as those before it are done (estimate: ${estimatedMinutes} minutes):`;
+    ? 'Steps (each starts when its dependencies are done):'
+    : `Steps (each starts when its dependencies are done; estimate: ${plural(estimatedMinutes, 'minute')}):`;
 
 function stepLines(steps: readonly PlannedStep[]): string[] {
   const digits = String(steps.length).length + 1;
@@ -158,32 +159,33 @@ function stepLines(steps: readonly PlannedStep[]): string[] {
   });
 }
 
-/** What stops a step, or lets it wait, at its own moment: once for all steps that share it. */
+/** Lists each gate once, with the number of steps that it guards. */
 function gateLines(steps: readonly PlannedStep[]): string[] {
   const titles = steps.flatMap(({ gates = [] }) =>
-    gates.map(({ title, override }) => (override === undefined ? title : `${title}: NOT HERE, because: ${override}`)),
+    gates.map(({ title, override }) => (override === undefined ? title : `${title}: OVERRIDDEN: ${override}`)),
   );
   if (titles.length === 0) return [];
   return [
     '',
-    'Asked once more right before the steps that need it:',
+    'Gates, evaluated again right before their steps:',
     ...[...new Set(titles)].flatMap((title) =>
-      wrapped(`${title} (${count(titles.filter((one) => one === title).length, 'step')})`, '  '),
+      wrapped(`${title} (${plural(titles.filter((one) => one === title).length, 'step')})`, '  '),
     ),
   ];
 }
 
 const mostNames = 5;
-const objections = { stop: 'STOPS', wait: 'holds back', pass: 'is overridden for' } as const;
+const objections = { stop: 'BLOCKS', wait: 'delays', pass: 'is overridden for' } as const;
 
-/** What the gates answer while the plan is made. */
+/** Reports the gate results at planning time. */
 function answerLines({ gates = [] }: PlanView): string[] {
   const open = gates.filter(({ status, says }) => status !== 'pass' || says !== undefined);
-  if (open.length === 0) return gates.length === 0 ? [] : ['Of those that can be asked already, none objects.'];
+  if (open.length === 0)
+    return gates.length === 0 ? [] : ['Gates passed (some can only be evaluated later, before their step).'];
   return [
-    'As things are now, these object:',
+    'Gates that do not pass now:',
     ...open.flatMap(({ gate, status, machines, says = '', hint }) => {
-      const whom = machines.length > mostNames ? count(machines.length, 'machine') : machines.join(', ');
+      const whom = machines.length > mostNames ? plural(machines.length, 'machine') : machines.join(', ');
       return [
         ...wrapped(`!! ${gate} ${objections[status]} ${whom}: ${says}`, '  '),
         ...(hint === undefined ? [] : wrapped(hint, '     ')),
@@ -192,22 +194,24 @@ function answerLines({ gates = [] }: PlanView): string[] {
   ];
 }
 
-/** Once more next to the question: a yes covers the certificates, too. */
+/** Repeats the unverified machines next to the prompt, because approving the plan also accepts their certificates. */
 function claimLines({ machines }: PlanView): string[] {
   const claimed = machines.filter(({ known, fingerprint }) => known?.kind === 'claimed' && fingerprint !== undefined);
   if (claimed.length === 0) return [];
   const names = claimed.map(({ name }) => name).join(', ');
-  return wrapped(`!! NOT COMPARED: your yes says that the certificates of ${names} are those on their consoles.`);
+  return wrapped(
+    `!! UNVERIFIED: by approving, you confirm that the certificates of ${names} match those on their consoles.`,
+  );
 }
 
 function summaryLines(plan: PlanView): string[] {
   const written = plan.machines.flatMap(disksWritten).length;
   const lossy = disksWithLoss(plan);
-  if (written === 0) return ['No disk will be written.'];
-  if (lossy.length === 0) return [`${count(written, 'disk')} will be written; no data was found there.`];
+  if (written === 0) return ['No disk will be wiped.'];
+  if (lossy.length === 0) return [`${plural(written, 'disk')} will be written; no existing data was found.`];
   return [
-    `${count(written, 'disk')} will be written.`,
-    `!! DATA WILL BE LOST on ${count(lossy.length, 'disk')}:`,
+    `${plural(written, 'disk')} will be written.`,
+    `!! DATA WILL BE LOST on ${plural(lossy.length, 'disk')}:`,
     ...lossy.flatMap(({ name, disk }) => wrapped(`${name} ${identityOf(disk)}: ${disk.signatures.join(', ')}`, '   ')),
   ];
 }
@@ -220,5 +224,3 @@ function identityOf({ serial, wwid, path }: PlannedDisk): string {
 const clean = (text: string): string => printable(text, ascii);
 const wrapped = (text: string, indent = ''): string[] =>
   wrapText(clean(text), width - 2, indent).map((line, index) => (index === 0 ? line : `  ${line}`));
-
-export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { StatusLine } from '../../core/status-line.ts';
 import { renderStatus } from './render-status.ts';
 
-it('shows the command below each line, and three of a kind, so that a dead switch still fits on a page', () => {
+it('shows the next command below each line, and at most three lines of one kind', () => {
   const silent = (id: number): StatusLine => ({
     ...{ severity: 'warning', part: 'machines', kind: 'machine-silent' },
     ...{ says: `node-${id} is silent.`, next: `rackwright describe machine node-${id}` },
@@ -11,7 +11,7 @@ it('shows the command below each line, and three of a kind, so that a dead switc
   const lines = [...[1, 2, 3, 4, 5].map(silent), summary];
   expect(renderStatus(lines, { isUtf8: true })).toEqual([
     ...[1, 2, 3].map((id) => `WARNING   node-${id} is silent.\n          → rackwright describe machine node-${id}`),
-    '          and 2 more like it: -o wide shows all',
+    '          and 2 more of this kind; use -o wide to list all',
     'OK        Flux has applied a.',
   ]);
 });

@@ -3,12 +3,12 @@ import { fitText } from '../text/fit-text.ts';
 import type { Look } from '../text/look.ts';
 import { printable } from '../text/printable.ts';
 
-/** As many of one kind are told one by one: a rack whose switch has failed still fits on a page. */
+/** Maximum lines of one kind, so that the status of a rack with a failed switch still fits on a page. */
 const shownOfKind = 3;
 const widest = 'CRITICAL'.length;
 const indent = ' '.repeat(widest + 2);
 
-/** The page of `rackwright status`: an entry for each line, with the command that goes on from there below it. */
+/** Renders `rackwright status`: each status line, with its suggested command below it. */
 export function renderStatus(lines: readonly StatusLine[], look: Pick<Look, 'isUtf8'>): readonly string[] {
   const counts = new Map<string, number>();
   for (const { kind } of lines) counts.set(kind, (counts.get(kind) ?? 0) + 1);
@@ -18,7 +18,7 @@ export function renderStatus(lines: readonly StatusLine[], look: Pick<Look, 'isU
     shown.set(line.kind, at);
     if (line.kind === 'summary' || at <= shownOfKind) return [renderLine(line, look)];
     const more = (counts.get(line.kind) ?? 0) - shownOfKind;
-    return at === shownOfKind + 1 ? [`${indent}and ${more} more like it: -o wide shows all`] : [];
+    return at === shownOfKind + 1 ? [`${indent}and ${more} more of this kind; use -o wide to list all`] : [];
   });
 }
 

@@ -8,7 +8,7 @@ import { racksPage } from './each/racks-page.ts';
 import { runPage } from './each/run-page.ts';
 import type { Page, PageName } from './page.ts';
 
-/** Every page of the screen, in the order of their keys. */
+/** All TUI pages, in the order of their keys. */
 export const allPages: readonly Page[] = [
   racksPage,
   machinesPage,
@@ -26,6 +26,6 @@ const byName = new Map(allPages.map((page) => [page.name, page]));
 
 export function pageOf(name: PageName): Page {
   const page = byName.get(name);
-  if (page === undefined) throw new Error(`there is no page ${name}`);
+  if (page === undefined) throw new Error(`unknown page ${name}`);
   return page;
 }

@@ -1,35 +1,35 @@
 import type { PageName, Subject } from './page.ts';
 
-/** A page as somebody left it: where the cursor stands, and what he looks for. */
+/** The view state of a page: cursor, filter and sort order. */
 export interface Place extends Subject {
   readonly page: PageName;
-  /** Identity of the row that the cursor stands on; the first one when it is gone. */
+  /** ID of the selected row. The first row is selected if that one is gone. */
   readonly cursor?: string;
   readonly filter: string;
-  /** Column by which rows are sorted; as they come when absent. */
+  /** Index of the sort column. Unsorted if absent. */
   readonly sortBy?: number;
 }
 
-/** A command line that was chosen and not begun: Enter begins it, anything else takes it back. */
+/** A command that awaits confirmation: Enter runs it, and any other key cancels it. */
 export interface Proposal {
   readonly words: readonly string[];
   readonly caution?: string;
 }
 
-/** The last line while it is typed into. A reason goes on the last of its `words`. */
+/** The state of the input line. A reason is appended to the last of its `words`. */
 export type Typing =
   | { readonly what: 'filter' | 'command'; readonly text: string }
   | { readonly what: 'reason'; readonly text: string; readonly words: readonly string[] };
 
-/** Where an operator is on the screen. It belongs to him alone: nothing of it has an effect on a run. */
+/** The TUI's navigation state. It is local to one user and never affects a run. */
 export interface Browser {
   readonly place: Place;
-  /** The places that `esc` goes back to, the last one first. */
+  /** The history that `esc` goes back through, most recent first. */
   readonly before: readonly Place[];
   readonly marked: ReadonlySet<string>;
   readonly typing?: Typing;
   readonly proposal?: Proposal;
-  /** Said once, in the last line. */
+  /** A message shown in the footer until the next key. */
   readonly word?: string;
 }
 
@@ -39,7 +39,7 @@ export const openBrowser = (page: PageName): Browser => ({
   marked: new Set(),
 });
 
-/** The browser one page further, from which `esc` comes back. */
+/** Navigates to a page and pushes the current one onto the history. */
 export const goTo = (browser: Browser, place: Subject & { readonly page: PageName }): Browser => ({
   place: { ...place, filter: '' },
   before: [browser.place, ...browser.before].slice(0, 20),

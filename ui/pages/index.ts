@@ -1,4 +1,4 @@
-/** The screen that stays open. Apart from what commands print with, because few of them need it. */
+/** The interactive TUI. It has its own entry point, because few commands need it. */
 
 export { foldView } from '../run/fold-view.ts';
 export { type Browser, openBrowser, type Place } from './browser.ts';

@@ -12,13 +12,13 @@ import type { KeyPress } from './keys/key-press.ts';
 import { joinWords } from './keys/split-words.ts';
 import type { RackFacts } from './rack-facts.ts';
 
-/** The terminal while pages are on it. */
+/** The terminal while the TUI is open. */
 export interface PagesTerminal {
-  /** How many rows of a page fit now. */
+  /** The number of table rows that currently fit. */
   rowsOnPage(): number;
-  /** Resolves when the frame has gone over the line, so that keys are not answered behind frames that nobody needs any more. */
+  /** Resolves when the frame has been transmitted, so that key responses do not queue behind stale frames. */
   draw(browser: Browser, facts: RackFacts, now: Millis): Promise<void>;
-  /** Gives the terminal as it was before to `work`, which runs these words, and draws again when a person has seen how that ended. */
+  /** Suspends the TUI while `work` runs the command, and restores it once the user has acknowledged the result. */
   lend(words: readonly string[], work: () => Promise<string>): Promise<void>;
   close(): Promise<void>;
 }
@@ -46,7 +46,7 @@ export async function openTerminal(
       await letGo(input);
       sink.write(`${printable(joinWords(['rackwright', ...words]), options)}\n`);
       const end = await work();
-      await askLine(`\n${end} Enter goes back to the screen.`, { input, sink }, signal);
+      await askLine(`\n${end} Press Enter to return to the TUI.`, { input, sink }, signal);
       await letGo(input);
       screen = open();
     },

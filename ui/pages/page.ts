@@ -19,41 +19,41 @@ export type Cell = string | Segment;
 
 export const textOf = (cell: Cell | undefined): string => (typeof cell === 'object' ? cell.text : (cell ?? ''));
 
-/** A line that the cursor can stand on. */
+/** A selectable row. */
 export interface PageRow {
-  /** Stays the same while the row moves: the cursor goes with it. */
+  /** Stable when the row moves, so that the cursor follows it. */
   readonly id: string;
   readonly cells: readonly Cell[];
-  /** The machine that it is about, by its name in the rack file. */
+  /** Name of the machine that the row concerns. */
   readonly machine?: string;
-  /** A MAC address of the machine that it is about, when the rack file has none of it. */
+  /** MAC address of the machine that the row concerns, if it is not in the rack file. */
   readonly stranger?: string;
-  /** The command line that goes on against what it says; its last word is one that only lacks the reason. */
+  /** The command that overrides this row's check or gate. The reason is appended to its last word. */
   readonly override?: readonly string[];
-  /** The command line that tries again what has failed here, and what is to be known before. */
+  /** The command that retries this row's failed step, and a caution to show first. */
   readonly retry?: { readonly words: readonly string[]; readonly caution: string };
   /** The rack that Enter opens. */
   readonly rack?: string;
-  /** The command line that goes on from here. */
+  /** The suggested next command. */
   readonly next?: string;
 }
 
-/** What a page has to show right now. */
+/** The current content of a page. */
 export interface PageContent {
-  /** Above the columns; none for text. */
+  /** Column headers. Absent for a text page. */
   readonly heads?: readonly string[];
-  /** Heads of the columns that a narrow terminal does without, the least needed first. */
+  /** Headers of the columns that a narrow terminal drops, least important first. */
   readonly spare?: readonly string[];
-  /** Head of the column that the page is looked at for. */
+  /** Header of the page's main column. */
   readonly told?: string;
   readonly rows: readonly PageRow[];
-  /** Why the rows are not all that there is, or not how it is now. */
+  /** A warning that the rows are incomplete or stale. */
   readonly caveat?: string | undefined;
-  /** Said in the place of rows where there are none. */
+  /** Shown when there are no rows. */
   readonly empty: string;
 }
 
-/** Where a page is looked at: the machine that it is about, and the page that its help is for. */
+/** A page's parameters: the machine that it shows, or the page that help was opened from. */
 export interface Subject {
   readonly machine?: string;
   readonly helpFor?: PageName;
@@ -61,10 +61,10 @@ export interface Subject {
 
 export interface Page {
   readonly name: PageName;
-  /** The key that leads to it from everywhere; absent where it needs a machine first. */
+  /** The global key that opens the page. Absent if the page needs a selected machine. */
   readonly key?: string;
   /** One sentence for the help. */
   readonly about: string;
-  /** `now` is in milliseconds since 1970. */
+  /** `now` is Unix time in milliseconds. */
   content(facts: RackFacts, subject: Subject, now: Millis, look: Look): PageContent;
 }

@@ -4,25 +4,25 @@ import type { GateResult } from '../../core/plan/survey-gates.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { emptyView, type RunView } from '../run/run-view.ts';
 
-/** What was last told of a part of the rack. Nothing yet: it is being asked. `problem`: why nobody could tell it the last time. */
+/** The last result of polling one part of the rack. Empty while loading. `problem` says why the last poll failed. */
 export interface Reading<Value> {
   readonly value?: Value;
   readonly problem?: string;
 }
 
-/** A list as its command prints it. */
+/** A table as the matching command prints it. */
 export interface Listed {
   readonly heads: readonly string[];
   readonly rows: readonly {
     readonly id: string;
     readonly cells: readonly string[];
-    /** Those that it is about. */
+    /** The machines that the row concerns. */
     readonly machines: readonly string[];
     readonly isTrouble?: boolean;
   }[];
 }
 
-/** A rack that this person has worked on. */
+/** A rack that has a state directory for this user. */
 export interface KnownRack {
   readonly name: string;
   readonly now: string;
@@ -30,51 +30,51 @@ export interface KnownRack {
   readonly outcome: string;
 }
 
-/** A machine as the rack file has it: known before any machine has answered. */
+/** A machine's position from the rack file, available before any machine has responded. */
 export interface MachinePlace {
   readonly name: string;
   readonly rack?: string;
-  /** Height unit of that rack, counted from the floor. */
+  /** Rack unit, counted from the bottom. */
   readonly unit?: number;
 }
 
-/** Everything that the pages of the screen are drawn from. They ask nobody and keep nothing. */
+/** All data that the TUI pages render. Pages perform no I/O and keep no state. */
 export interface RackFacts {
   readonly racks: Reading<readonly KnownRack[]>;
-  /** Name of the rack that is looked at; absent where none was chosen yet. */
+  /** Name of the selected rack, if any. */
   readonly rack?: string;
-  /** Its rack file as it is typed; absent where only what is kept of its runs is known. */
+  /** Path of its rack file. Absent if only the rack's state directory is available. */
   readonly rackFile?: string;
   /** The value of --state, if it was given. */
   readonly state?: string;
-  /** The run that is under way, or the last one. */
+  /** The active run, or the last one. */
   readonly run: RunView;
-  readonly isAtWork: boolean;
-  /** The screen is that of the run itself. */
+  readonly isRackBusy: boolean;
+  /** The TUI belongs to the run's own process. */
   readonly isOwnRun?: boolean;
   /** In the order of the rack file. */
   readonly places: Reading<readonly MachinePlace[]>;
   readonly machines: Reading<readonly MachineReport[]>;
   readonly checks: Reading<readonly StatusLine[]>;
-  /** Of all that may go down. */
+  /** Gate results for taking each machine down. */
   readonly gates: Reading<readonly GateResult[]>;
   readonly storage: Reading<Listed>;
   readonly platform: Reading<Listed>;
   readonly journal: Reading<Listed>;
-  /** Of all runs that are remembered. */
+  /** Boots from all recorded runs. */
   readonly boots: Reading<BootTimelines>;
-  /** The last lines of the machine that is looked at. */
+  /** The tail of the selected machine's kernel log. */
   readonly kernel: Reading<readonly string[]>;
-  /** Names of the network interfaces of this computer. */
+  /** Names of this host's network interfaces. */
   readonly interfaces: readonly string[];
-  /** Whoever looks on has no actions. */
+  /** Only read-only actions are available. */
   readonly isReadOnly: boolean;
 }
 
-/** What is known before anybody has looked, for somebody who only looks on. */
+/** The initial data, before any poll, in read-only mode. */
 export const noFacts: RackFacts = {
   run: emptyView,
-  isAtWork: false,
+  isRackBusy: false,
   racks: {},
   places: {},
   machines: {},
@@ -89,11 +89,14 @@ export const noFacts: RackFacts = {
   isReadOnly: true,
 };
 
-/** Somebody may have the rack for a moment, or for a run that has not said a word yet: that does not bring the last one back. */
-export const isUnderWay = ({ isAtWork, run }: RackFacts): boolean => isAtWork && run.outcome === undefined;
+/**
+ * Whether the displayed run is active. The lock alone is not enough: it may be held briefly, or by a new run that has
+ * emitted no event yet.
+ */
+export const isUnderWay = ({ isRackBusy, run }: RackFacts): boolean => isRackBusy && run.outcome === undefined;
 
-/** What was well when it was last told may not be any more: it must not be taken for the present. */
+/** Returns a warning if any reading is stale, so that an old healthy result is not mistaken for a current one. */
 export function caveatOf(...readings: readonly Reading<unknown>[]): string | undefined {
   const old = readings.find(({ value, problem }) => value !== undefined && problem !== undefined);
-  return old === undefined ? undefined : `Out of date, because asking again has failed: ${old.problem}`;
+  return old === undefined ? undefined : `Stale data, refresh failed: ${old.problem}`;
 }

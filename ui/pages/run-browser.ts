@@ -10,10 +10,12 @@ import { pressKey } from './keys/press-key.ts';
 import { noFacts, type RackFacts } from './rack-facts.ts';
 
 const elsewhere = {
-  problem: 'While it works, this run asks for nothing else: rackwright in another terminal shows it.',
+  problem: 'Not available inside a run. Open rackwright in another terminal to see this page.',
 };
 
-/** The pages for whoever has begun a run: below the lines that it leaves, and drawn from its events alone. */
+/**
+ * The pages shown in a run's own terminal, below its scrolling output. They are rendered from the run's events only.
+ */
 export class RunBrowser {
   readonly #look: Look;
   #browser = openBrowser('run');
@@ -28,12 +30,12 @@ export class RunBrowser {
     this.#browser =
       deed === undefined
         ? browser
-        : { ...browser, word: 'This is the run itself: Ctrl-C ends it at its next safe point.' };
+        : { ...browser, word: 'This terminal belongs to the run. Press Ctrl-C to stop it at its next safe point.' };
   }
 
-  /** `isStill`: nobody can press a key, or will any more. `now` is in milliseconds since 1970. */
+  /** `isStill` means that keys are not read, or no longer are. `now` is Unix time in milliseconds. */
   render(view: RunView, now: Millis, size: ScreenSize, isStill: boolean): readonly Row[] {
-    // Its last lines have said all that there is.
+    // The run's final lines already say everything.
     if (view.outcome !== undefined && view.steps.length === 0) return [];
     const browser = isStill ? openBrowser('run') : this.#browser;
     const rows = renderPage(browser, factsOf(view), { ...below(size), isShort: true, isStill }, now, this.#look);
@@ -41,14 +43,14 @@ export class RunBrowser {
   }
 }
 
-/** Terminals differ in what they do after their last row. */
+/** Leaves the last row unused, because terminals differ in how they scroll after it. */
 const below = ({ columns, rows }: ScreenSize): ScreenSize => ({ columns, rows: rows - 1 });
 
 const factsOf = (run: RunView): RackFacts => ({
   ...noFacts,
   rack: run.rack,
   run,
-  isAtWork: run.outcome === undefined,
+  isRackBusy: run.outcome === undefined,
   isOwnRun: true,
   machines: { value: [] },
   gates: { value: [] },

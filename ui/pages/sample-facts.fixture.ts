@@ -1,7 +1,7 @@
 import type { MachineReport } from '../../core/machines/machine-report.ts';
 import { noFacts, type RackFacts } from './rack-facts.ts';
 
-/** A machine that runs. */
+/** A running machine. */
 export const sampleMachine = (name: string, more: Partial<MachineReport> = {}): MachineReport => ({
   apiVersion: 'rackwright.dev/v1alpha1',
   kind: 'Machine',
@@ -16,7 +16,7 @@ export const sampleMachine = (name: string, more: Partial<MachineReport> = {}): 
   ...more,
 });
 
-/** A rack of two machines at which nobody works. */
+/** An idle rack of two machines. */
 export const sampleFacts: RackFacts = {
   ...noFacts,
   rack: 'rack-7',

@@ -7,7 +7,7 @@ import type { RackFacts } from './rack-facts.ts';
 
 const order = new Intl.Collator('en', { numeric: true });
 
-/** What the page shows at this place: only the rows with the text that is looked for, in the order that was chosen. */
+/** Returns the page's content, filtered and sorted. */
 export function contentAt(place: Place, facts: RackFacts, now: Millis, look: Look): PageContent {
   const content = pageOf(place.page).content(facts, place, now, look);
   const wanted = place.filter.toLowerCase();
@@ -17,10 +17,10 @@ export function contentAt(place: Place, facts: RackFacts, now: Millis, look: Loo
   const cellOf = ({ cells }: PageRow) => textOf(cells[sortBy ?? 0]);
   const rows = sortBy === undefined ? found : found.toSorted((one, other) => order.compare(cellOf(one), cellOf(other)));
   const isAllHidden = rows.length === 0 && content.rows.length > 0;
-  return { ...content, rows, ...(isAllHidden ? { empty: `No row has ${place.filter} in it.` } : {}) };
+  return { ...content, rows, ...(isAllHidden ? { empty: `No rows match ${place.filter}.` } : {}) };
 }
 
-/** Where the cursor stands among these rows; 0 when its row is gone. */
+/** Returns the index of the selected row, or 0 if that row is gone. */
 export const cursorIn = (rows: readonly PageRow[], { cursor }: Place): number =>
   Math.max(
     0,

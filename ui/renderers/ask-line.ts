@@ -7,8 +7,8 @@ export interface InputStream extends NodeJS.ReadableStream {
 }
 
 /**
- * The line that the operator types, without its line break; `undefined` at the end of the input and when `signal`
- * aborts. The terminal keeps its line discipline: it echoes, edits the line, and turns Ctrl-C into a signal.
+ * Prompts for a line and returns it without the newline, or `undefined` on EOF or abort. The terminal stays in
+ * canonical mode, so it handles echo, line editing and Ctrl-C.
  */
 export async function askLine(
   question: string,
@@ -17,7 +17,7 @@ export async function askLine(
 ): Promise<string | undefined> {
   if (signal.aborted || !input.readable) return undefined;
   const { promise, resolve } = Promise.withResolvers<string | undefined>();
-  // Ink leaves the terminal so that Node would not stay for it, and nothing else may be open.
+  // Ink leaves the input unreferenced, and there may be nothing else to keep Node running.
   input.ref?.();
   const lines = createInterface({ input, terminal: false });
   const leave = () => resolve(undefined);

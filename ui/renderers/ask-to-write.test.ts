@@ -5,7 +5,7 @@ import { askToWrite } from './ask-to-write.ts';
 
 const never = new AbortController().signal;
 
-/** Asks, and types this when the question stands; the end of the text is the end of the input. */
+/** Prompts, types this text, then ends the input. */
 async function answerTo(
   typed: string | readonly string[] | undefined,
   needsTypedNames: readonly string[] = [],
@@ -31,12 +31,12 @@ async function answerTo(
 }
 
 describe('askToWrite', () => {
-  it.each(['y\n', 'yes\n', 'YES\r\n', ' y \n'])('takes %j for a yes', async (typed) => {
+  it.each(['y\n', 'yes\n', 'YES\r\n', ' y \n'])('treats %j as yes', async (typed) => {
     expect((await answerTo(typed)).answer).toBe('yes');
   });
 
   it.each(['\n', 'n\n', ' No \n', 'yep\n', 'no yes\n', ''])(
-    'takes %j for a no, and says that nothing was written',
+    'treats %j as no and reports that nothing was written',
     async (typed) => {
       const { answer, said } = await answerTo(typed);
       expect(answer).toBe('no');
@@ -44,23 +44,23 @@ describe('askToWrite', () => {
     },
   );
 
-  it('takes only the exact name where data would be lost', async () => {
+  it('accepts only the exact name when data would be lost', async () => {
     expect((await answerTo('node-1\n', ['node-1'])).answer).toBe('yes');
     for (const typed of ['yes\n', 'node-10\n', 'Node-1\n', ' node-1\n', 'rack-7\n', '\n', '']) {
       expect([typed, (await answerTo(typed, ['node-1'])).answer]).toEqual([typed, 'no']);
     }
   });
 
-  it('asks again after a slip of the hand, and says what was typed', async () => {
+  it('prompts again after a typo and echoes the input', async () => {
     const name = await answerTo(['node-11\n', 'node-1\n'], ['node-1']);
     expect(name.answer).toBe('yes');
-    expect(name.said).toContain('"node-11" is not node-1. Nothing was written so far.');
+    expect(name.said).toContain('"node-11" does not match node-1. Nothing has been written yet.');
     const yes = await answerTo(['yy\n', 'y\n']);
     expect(yes.answer).toBe('yes');
     expect(yes.said).toContain('Type y or n.');
   });
 
-  it('asks for one machine after the other, and stops at the first that is refused', async () => {
+  it('prompts for each machine and stops at the first refusal', async () => {
     const names = ['node-1', 'node-2'];
     const both = await answerTo(['node-1\n', 'node-2\n'], names);
     expect(both.answer).toBe('yes');
@@ -72,12 +72,12 @@ describe('askToWrite', () => {
     expect(none.said).not.toContain('node-2');
   });
 
-  it('says how many disks are written, and on which machine data is lost', async () => {
+  it('states how many disks are written and which machine loses data', async () => {
     expect((await answerTo('n\n')).said).toContain('Write 2 disks');
     expect((await answerTo('n\n', ['node-1'])).said).toContain('This destroys data on node-1. Type its name');
   });
 
-  it('answers no where nobody can be asked, and names the flag', async () => {
+  it('refuses without a terminal and names the required flag', async () => {
     const plain = await answerTo(undefined, [], { isTTY: false });
     expect(plain.answer).toBe('no');
     expect(plain.said).toContain('Add --yes to');
@@ -88,7 +88,7 @@ describe('askToWrite', () => {
     expect(more.said).toContain('--yes and --confirm rack-7');
   });
 
-  it('answers no when the question is taken back, and leaves the input alone from then on', async () => {
+  it('returns no when aborted, and stops reading input', async () => {
     const leaving = new AbortController();
     const asked = answerTo(undefined, ['node-1'], { signal: leaving.signal });
     leaving.abort();
@@ -98,7 +98,7 @@ describe('askToWrite', () => {
     expect(input.listenerCount('data')).toBe(0);
   });
 
-  it('does not even ask when it is taken back before', async () => {
+  it('does not prompt when already aborted', async () => {
     const { answer, said } = await answerTo(undefined, [], { signal: AbortSignal.abort() });
     expect(answer).toBe('no');
     expect(said).not.toContain('[y/N]');

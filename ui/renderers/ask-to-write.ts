@@ -1,5 +1,5 @@
 import { disksWritten, type PlanView } from '../../core/plan/plan-view.ts';
-import { count } from '../answers/render-plan.ts';
+import { plural } from '../../core/values/plural.ts';
 import { printable } from '../text/printable.ts';
 import { askLine, type InputStream } from './ask-line.ts';
 import type { Sink } from './sink.ts';
@@ -7,14 +7,14 @@ import type { Sink } from './sink.ts';
 export type Answer = 'yes' | 'no';
 
 export interface AskOptions {
-  /** Each must be typed exactly, because data of that machine would be lost; none when a plain yes is enough. */
+  /** The machines that would lose data, whose names must be typed exactly. Empty if a plain yes is enough. */
   readonly needsTypedNames: readonly string[];
 }
 
 /**
- * Asks whether the plan, which has been shown, is to be run; where data would be lost, for the name of one machine after
- * the other. What is neither a yes nor a no is a slip of the hand, and is asked again. No is an empty line, the word, the
- * end of the input, an aborted `signal`, and an input that is not a terminal, where nobody can be asked.
+ * Prompts for approval of a plan that has been shown. If data would be lost, it asks for each machine's name in turn.
+ * An answer that is neither yes nor no is treated as a typo and prompts again. An empty line, "no", EOF, an aborted
+ * `signal` and a non-terminal input all mean no.
  */
 export async function askToWrite(
   plan: PlanView,
@@ -29,7 +29,7 @@ export async function askToWrite(
   for (const question of questionsOf(plan, needsTypedNames)) {
     let typed = await askLine(question.text, ports, signal);
     while (typed !== undefined && !question.isYes(typed) && !isNo(typed)) {
-      ports.sink.write(`${question.unclear(printable(typed, { isUtf8: false }))} Nothing was written so far.\n`);
+      ports.sink.write(`${question.unclear(printable(typed, { isUtf8: false }))} Nothing has been written yet.\n`);
       typed = await askLine(question.text, ports, signal);
     }
     if (typed !== undefined && question.isYes(typed)) continue;
@@ -44,20 +44,20 @@ const isNo = (typed: string) => /^\s*(no?)?\s*$/i.test(typed);
 interface Question {
   readonly text: string;
   readonly isYes: (typed: string) => boolean;
-  /** What is said to an answer that is neither a yes nor a no. */
+  /** The message for an answer that is neither yes nor no. */
   readonly unclear: (typed: string) => string;
 }
 
 function questionsOf(plan: PlanView, names: readonly string[]): readonly Question[] {
   if (names.length > 0) {
     return names.map((name) => ({
-      text: `This destroys data on ${named(name)}. Type its name to go on, or nothing to leave: `,
+      text: `This destroys data on ${named(name)}. Type its name to confirm, or Enter to cancel: `,
       isYes: (typed) => typed === name,
-      unclear: (typed) => `"${typed}" is not ${named(name)}.`,
+      unclear: (typed) => `"${typed}" does not match ${named(name)}.`,
     }));
   }
   const written = plan.machines.flatMap(disksWritten).length;
-  const what = written === 0 ? 'Run these steps?' : `Write ${count(written, 'disk')} and run these steps?`;
+  const what = written === 0 ? 'Run these steps?' : `Write ${plural(written, 'disk')} and run these steps?`;
   return [
     {
       text: `${what} [y/N] `,
@@ -69,7 +69,7 @@ function questionsOf(plan: PlanView, names: readonly string[]): readonly Questio
 
 const refusal = ({ rack }: PlanView, names: readonly string[]): string =>
   names.length === 0
-    ? 'Nothing was written: this needs a yes, and standard input is not a terminal. Add --yes to run this plan.'
-    : `Nothing was written: data of ${names.map(named).join(', ')} would be lost, and standard input is not a terminal. Add --yes and ${names.length === 1 ? `--confirm ${named(names[0] ?? rack)}` : `--confirm ${named(rack)}`} to run this plan.`;
+    ? 'Nothing was written: the plan needs approval, but standard input is not a terminal. Add --yes to run it.'
+    : `Nothing was written: data on ${names.map(named).join(', ')} would be lost, and standard input is not a terminal. Add --yes and ${names.length === 1 ? `--confirm ${named(names[0] ?? rack)}` : `--confirm ${named(rack)}`} to run this plan.`;
 
 const named = (name: string): string => printable(name, { isUtf8: false });

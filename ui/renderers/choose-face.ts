@@ -1,6 +1,6 @@
 import type { Look } from '../text/look.ts';
 
-/** Which of the three faces shows a run. */
+/** The renderer that displays a run. */
 export type FaceKind = 'screen' | 'plain' | 'json';
 
 export interface FaceWishes {
@@ -9,14 +9,14 @@ export interface FaceWishes {
   /** The value of -o, if given. */
   readonly output?: string;
   readonly noTui: boolean;
-  /** The environment of the process: TERM, CI, NO_COLOR, INK_SCREEN_READER, LC_ALL, LC_CTYPE and LANG are looked at. */
+  /** The process environment. TERM, CI, NO_COLOR, INK_SCREEN_READER, LC_ALL, LC_CTYPE and LANG are read. */
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
 /**
- * The screen only where somebody sits before a terminal that can move its cursor; NO_COLOR as no-color.org has it (any
- * value but the empty one). Terminals that came before UTF-8 (vt100, vt220: what serial consoles say) get ASCII
- * whatever the locale says, and no more than 9600 baud carry.
+ * Selects the renderer and terminal options. The TUI needs an interactive terminal with cursor movement. NO_COLOR
+ * follows no-color.org (any non-empty value). Terminals that predate UTF-8 (vt100, vt220, as serial consoles report)
+ * get ASCII regardless of the locale, limited to 9600 baud.
  */
 export function chooseFace({
   isTty,
@@ -29,7 +29,7 @@ export function chooseFace({
   const isDumb = term === '' || term === 'dumb';
   const isSerial = /^vt\d/.test(term);
   const isCi = isSet('CI') && env['CI'] !== 'false';
-  // Ink's own switch. What is drawn again in place would be read out again each second.
+  // Ink's own setting. A screen reader would read redrawn content again every second.
   const isReadAloud = env['INK_SCREEN_READER'] === 'true';
   const locale = ['LC_ALL', 'LC_CTYPE', 'LANG'].map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
   const plainOrScreen = isTty && !isDumb && !isCi && !noTui && !isReadAloud ? 'screen' : 'plain';

@@ -40,7 +40,7 @@ const failed: Event = {
 };
 const never = new AbortController().signal;
 
-it('the three faces tell what has failed and how the run has ended in the same words', async () => {
+it('all three renderers report failures and the outcome in the same words', async () => {
   const fault = { ...sampleFault, title: 'The disk is gone', remedy: 'Put it back.' };
   const ended: Event = { type: 'run.finished', outcome: '1 machine failed', exitCode: 6, next: 'rackwright up' };
   for (const kind of ['screen', 'plain', 'json'] as const) {
@@ -52,8 +52,8 @@ it('the three faces tell what has failed and how the run has ended in the same w
   }
 });
 
-describe('the plain face', () => {
-  it('writes lines to the output and faults to the error stream', async () => {
+describe('the plain renderer', () => {
+  it('writes lines to stdout and faults to stderr', async () => {
     const { face, out, err } = faceOf('plain');
     for (const event of [...sampleRun, failed]) face.show(stamp(event));
     await face.close();
@@ -62,7 +62,7 @@ describe('the plain face', () => {
     expect(err.text).toMatch(/failed {3}cp-1: Install Talos: not done after[^]*code {2}core\/step-timeout\n$/);
   });
 
-  it('shows the plan once, and asks where somebody sees it', async () => {
+  it('shows the plan once and prompts on a visible stream', async () => {
     const { face, out, err, input } = faceOf('plain', { isTTY: true });
     face.show(stamp({ type: 'plan.proposed', plan: samplePlan }));
     input.write('y\n');
@@ -72,7 +72,7 @@ describe('the plain face', () => {
     expect(err.text).toBe('Write 2 disks and run these steps? [y/N] ');
   });
 
-  it('shows a plan that is asked about and was not shown', async () => {
+  it('shows the plan before prompting if it has not been shown', async () => {
     const { face, out } = faceOf('plain');
     expect(await face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('no');
     await face.close();
@@ -87,8 +87,8 @@ describe('the plain face', () => {
   });
 });
 
-describe('the JSON face', () => {
-  it('has one object a line on the output, for every event and for nothing else', async () => {
+describe('the JSON renderer', () => {
+  it('writes one object per event to stdout, and nothing else', async () => {
     const { face, out, err, input } = faceOf('json', { isTTY: true });
     for (const event of [...sampleRun, failed]) face.show(stamp(event));
     input.write('node-1\n');
@@ -100,6 +100,6 @@ describe('the JSON face', () => {
       .map((line) => (JSON.parse(line) as { type: string }).type);
     expect(types).toEqual([...sampleRun, failed].map(({ type }) => type));
     expect(err.text).toContain('!! DATA WILL BE LOST on 1 disk');
-    expect(err.text).toContain('Type its name to go on, or nothing to leave: ');
+    expect(err.text).toContain('Type its name to confirm, or Enter to cancel: ');
   });
 });

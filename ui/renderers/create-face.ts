@@ -4,7 +4,7 @@ import { createJsonFace } from './json-face.ts';
 import { createPlainFace } from './plain-face.ts';
 import { createScreenFace } from './screen-face.ts';
 
-/** The face of this kind, on these streams. It reads neither the environment nor the process. */
+/** Creates a renderer of this kind on these streams. It reads neither the environment nor the process. */
 export function createFace({ kind, ...options }: FaceOptions & { readonly kind: FaceKind }): Face {
   switch (kind) {
     case 'screen':

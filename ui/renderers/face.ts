@@ -6,13 +6,13 @@ import type { InputStream } from './ask-line.ts';
 import type { Answer, AskOptions } from './ask-to-write.ts';
 import type { OutputStream } from './sink.ts';
 
-/** What an operator sees of a run. Nothing that happens to a face, not even its end, has an effect on the run. */
+/** Displays a run to the operator. Nothing that happens to a renderer, including closing it, affects the run. */
 export interface Face {
-  /** Takes the event into what is shown. Returns at once and never throws. */
+  /** Displays the event. Returns immediately and never throws. */
   show(event: StampedEvent): void;
-  /** The operator's answer to the plan; `no` whenever it is not a clear yes. `signal` takes the question back. */
+  /** Prompts for approval of the plan. Anything but a clear yes is `no`. `signal` cancels the prompt. */
   askToWrite(plan: PlanView, options: AskOptions, signal: AbortSignal): Promise<Answer>;
-  /** Resolves when everything that was shown has been written. */
+  /** Resolves when all output has been written. */
   close(): Promise<void>;
 }
 
@@ -22,13 +22,13 @@ export interface FaceOptions extends Look {
   readonly input: InputStream;
   readonly clock: Clock;
   /**
-   * What Ctrl-C does while keys are read, when the terminal makes no signal of it. Left out where nobody can press keys, or where this
-   * process must not read them; then none is read.
+   * Handles Ctrl-C in raw mode, where the terminal sends no signal. If omitted, no keys are read: there is no keyboard,
+   * or this process must not read from it.
    */
   readonly onInterrupt?: (() => void) | undefined;
-  /** What a serial line carries; left out for every other terminal. */
+  /** The throughput of a serial line. Omitted for other terminals. */
   readonly bytesPerSecond?: number;
-  /** Size of the screen in characters; the terminal's own when left out. */
+  /** Screen size in characters. Defaults to the terminal's size. */
   readonly width?: number;
   readonly height?: number;
 }

@@ -4,7 +4,7 @@ import type { Face, FaceOptions } from './face.ts';
 import { renderJson } from './render-json.ts';
 import { openSink } from './sink.ts';
 
-/** Every event as a line of NDJSON on the output, and nothing else there: a question goes to the error stream. */
+/** Writes every event to stdout as NDJSON, and nothing else. Prompts go to stderr. */
 export function createJsonFace({ out, err, input }: Pick<FaceOptions, 'out' | 'err' | 'input'>): Face {
   const data = openSink(out);
   const messages = openSink(err);

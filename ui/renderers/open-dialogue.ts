@@ -5,7 +5,7 @@ import { askLine } from './ask-line.ts';
 import type { FaceOptions } from './face.ts';
 import { openSink } from './sink.ts';
 
-/** Talks to a person in plain lines, as any terminal and any screen reader can. */
+/** Opens a line-based dialogue that works with any terminal and screen reader. */
 export function openDialogue({ out, input }: Pick<FaceOptions, 'out' | 'input'>) {
   const sink = openSink(out);
   return {
@@ -13,7 +13,7 @@ export function openDialogue({ out, input }: Pick<FaceOptions, 'out' | 'input'>)
       const text = printable(line.trimStart(), { isUtf8: false });
       sink.write(`${wrapText(text, 79, ' '.repeat(line.length - line.trimStart().length)).join('\n')}\n`);
     },
-    /** `undefined` at the end of the input, and when `signal` aborts. */
+    /** Returns `undefined` on EOF or when `signal` aborts. */
     ask: async (prompt: string, signal: AbortSignal): Promise<string | undefined> => {
       await letGo(input);
       return askLine(prompt, { input, sink }, signal);

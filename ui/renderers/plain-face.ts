@@ -7,7 +7,7 @@ import type { Face, FaceOptions } from './face.ts';
 import { renderPlain } from './render-plain.ts';
 import { openSink } from './sink.ts';
 
-/** A line for every event that is worth one: on the output, and on the error stream where it tells a fault. */
+/** Prints one line per notable event to stdout, or to stderr for a fault. */
 export function createPlainFace(options: Pick<FaceOptions, 'out' | 'err' | 'input' | 'isUtf8'>): Face {
   const { out, input } = options;
   const lines = openSink(out);
@@ -24,7 +24,7 @@ export function createPlainFace(options: Pick<FaceOptions, 'out' | 'err' | 'inpu
     },
     askToWrite: (plan, asked, signal) => {
       if (view.plan?.digest !== plan.digest) lines.write(`${renderPlan(plan)}\n`);
-      // Where the output goes into a file, whoever is to answer sees the error stream.
+      // If stdout is redirected, prompt on stderr so that the user sees it.
       return askToWrite(plan, asked, { input, sink: out.isTTY === true ? lines : faults }, signal);
     },
     close: async () => {

@@ -3,19 +3,19 @@ import { sampleRun, stamp } from '../testing/sample-run.ts';
 import { renderJson } from './render-json.ts';
 
 describe('renderJson', () => {
-  it('has the version, the kind, the type and the time before the fields of the event', () => {
+  it('puts apiVersion, kind, type and time before the fields of the event', () => {
     const event = stamp({ type: 'step.waiting', step: 'bootstrap', title: 'Bootstrap etcd', reason: 'no leader\nyet' });
     expect(renderJson(event)).toBe(
       '{"apiVersion":"rackwright.dev/v1alpha1","kind":"Event","type":"step.waiting","at":"2026-09-11T10:00:00.250Z","step":"bootstrap","title":"Bootstrap etcd","reason":"no leader\\nyet"}',
     );
   });
 
-  it('steers no terminal, whatever machines say of themselves', () => {
+  it('escapes terminal control characters from machines', () => {
     const event = stamp({ type: 'step.waiting', step: 'a', title: 'a', reason: 'serial S\u009b31m' });
     expect(renderJson(event)).toContain('serial S\\u009b31m');
   });
 
-  it('gives every event back to who parses it', () => {
+  it('round-trips every event', () => {
     for (const event of sampleRun.map((one) => stamp(one))) {
       const { apiVersion: _, kind, ...rest } = JSON.parse(renderJson(event)) as Record<string, unknown>;
       expect(kind).toBe('Event');

@@ -2,8 +2,8 @@ import type { StampedEvent } from '../../core/event.ts';
 import { jsonText } from '../../core/values/json-text.ts';
 
 /**
- * One line of NDJSON, without the line break: the event with the apiVersion and kind that tell a reader how to take it.
- * Fields of the event keep their names and meaning for as long as the apiVersion stays.
+ * Renders an event as one line of NDJSON, without the newline, tagged with apiVersion and kind. Event fields keep their
+ * names and meaning within an apiVersion.
  */
 export function renderJson(event: StampedEvent): string {
   const { type, at, ...rest } = event;

@@ -5,7 +5,7 @@ import { emptyView } from '../run/run-view.ts';
 import { macOf, sampleFault, samplePlan, sampleRun, stamp, started } from '../testing/sample-run.ts';
 import { renderPlain } from './render-plain.ts';
 
-/** The lines of these events, a second apart. */
+/** Renders these events, one second apart. */
 function linesOf(events: readonly Event[], look = { isUtf8: true }): string[] {
   let view = emptyView;
   return events.flatMap((event, index) => {
@@ -16,12 +16,12 @@ function linesOf(events: readonly Event[], look = { isUtf8: true }): string[] {
 }
 
 describe('renderPlain', () => {
-  it('tells a run line by line', () => {
+  it('prints a run line by line', () => {
     expect(linesOf(sampleRun.filter((event) => event.type !== 'plan.proposed'))).toMatchInlineSnapshot(`
       [
         "2026-09-11T10:00:00Z run      rackwright up rack.yaml: rack-7, 1 controlplane and 1 worker",
         "2026-09-11T10:00:01Z listen   10.0.0.1 on eth1: proxyDHCP 67, TFTP 69, HTTP 8080",
-        "2026-09-11T10:00:02Z boot     cp-1 (52:54:00:00:00:01) by UEFI HTTP x64: talos-amd64.efi over HTTP",
+        "2026-09-11T10:00:02Z boot     cp-1 (52:54:00:00:00:01) via UEFI HTTP x64: talos-amd64.efi over HTTP",
         "2026-09-11T10:00:03Z served   talos-amd64.efi to 10.0.0.101 over http, 91.2 MB",
         "2026-09-11T10:00:04Z held     52:54:00:00:00:09 at 10.0.0.109: not in the rack file",
         "2026-09-11T10:00:05Z seen     cp-1 at 10.0.0.101: maintenance",
@@ -35,7 +35,7 @@ describe('renderPlain', () => {
     `);
   });
 
-  it('tells a reason to wait once, until it changes', () => {
+  it('prints a wait reason only when it changes', () => {
     const waiting = (reason: string): Event => ({
       type: 'step.waiting',
       step: 'bootstrap',
@@ -53,17 +53,17 @@ describe('renderPlain', () => {
     ]);
   });
 
-  it('tells what a machine does once, until it changes', () => {
+  it('prints a machine stage only when it changes', () => {
     const seen: Event = { type: 'machine.observed', machine: 'cp-1', address: '10.0.0.101', stage: 'running' };
     expect(linesOf([started, seen, seen, { ...seen, address: '10.0.0.11' }]).slice(1)).toHaveLength(2);
   });
 
-  it('tells of a machine that is held once, until the reason changes', () => {
+  it('prints a held machine only when the reason changes', () => {
     const held: Event = { type: 'machine.held', mac: macOf(9), reason: 'not in the rack file' };
     expect(linesOf([held, held, { ...held, reason: 'its UUID is in use twice' }])).toHaveLength(2);
   });
 
-  it('does not tell that a machine got no boot file when it told why it is held', () => {
+  it('omits the boot decision for a machine already reported as held', () => {
     const held: Event = { type: 'machine.held', mac: macOf(9), reason: 'not in the rack file' };
     const booted: Event = {
       type: 'boot.decided',
@@ -75,20 +75,20 @@ describe('renderPlain', () => {
     expect(linesOf([booted])).toHaveLength(1);
   });
 
-  it('keeps the lines of a fault that has several', () => {
+  it('keeps the lines of a multi-line fault', () => {
     const fault = { ...sampleFault, title: 'rack.yaml has 2 problems:\n  3:1 one\n  9:1 other' };
     const [line] = linesOf([{ type: 'run.finished', outcome: 'not started', exitCode: 4, fault }]);
     expect(line).toContain('\n    rack.yaml has 2 problems:\n      3:1 one\n      9:1 other\n    state');
   });
 
-  it('tells one dropped packet of a kind, and counts the others in silence', () => {
+  it('prints one dropped packet per reason', () => {
     const dropped: Event = { type: 'packet.dropped', from: '0.0.0.0', reason: 'too short' };
-    expect(linesOf([dropped, dropped])).toEqual(['2026-09-11T10:00:00Z dropped  a packet from 0.0.0.0: too short']);
+    expect(linesOf([dropped, dropped])).toEqual(['2026-09-11T10:00:00Z dropped  packet from 0.0.0.0: too short']);
     const flood = Array.from({ length: 500 }, (_, index): Event => ({ ...dropped, reason: `reason ${index}` }));
     expect(linesOf(flood)).toHaveLength(20);
   });
 
-  it('says nothing of a client that only asked for the size of a file', () => {
+  it('omits a request for only the size of a file', () => {
     const asked: Event = {
       type: 'file.served',
       address: '10.0.0.101',
@@ -100,7 +100,7 @@ describe('renderPlain', () => {
     expect(linesOf([asked])).toEqual([]);
   });
 
-  it('says how long a step took, and when there was nothing to do', () => {
+  it('prints the duration of a step, or that it was already done', () => {
     const done: Event = { type: 'step.done', step: 'bootstrap', title: 'Bootstrap etcd', alreadyDone: false };
     const lines = linesOf([
       { type: 'step.started', step: 'bootstrap', title: 'Bootstrap etcd' },
@@ -109,11 +109,11 @@ describe('renderPlain', () => {
     ]);
     expect(lines.slice(1)).toEqual([
       '2026-09-11T10:00:01Z done     Bootstrap etcd (1s)',
-      '2026-09-11T10:00:02Z done     Bootstrap etcd (was done already)',
+      '2026-09-11T10:00:02Z done     Bootstrap etcd (already done)',
     ]);
   });
 
-  it('tells a fault with its place, the state of things, and what to do next', () => {
+  it('prints a fault with its location, state and remedy', () => {
     const fault = {
       ...sampleFault,
       title: 'two disks fit',
@@ -132,14 +132,14 @@ describe('renderPlain', () => {
     ]);
   });
 
-  it('does not name the step twice where the fault does', () => {
+  it('does not repeat a step title that the fault contains', () => {
     const [line] = linesOf([
       { type: 'step.failed', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1', fault: sampleFault },
     ]);
     expect(line?.split('\n')[0]).toBe(`2026-09-11T10:00:00Z failed   cp-1: ${sampleFault.title}`);
   });
 
-  it('does not tell a fault again at the end of the run', () => {
+  it('does not repeat a fault at the end of the run', () => {
     const failed: Event = { type: 'step.failed', step: 'bootstrap', title: 'Bootstrap etcd', fault: sampleFault };
     const finished: Event = {
       type: 'run.finished',
@@ -154,12 +154,12 @@ describe('renderPlain', () => {
     expect(linesOf([finished])[0]).toContain('code  core/step-timeout');
   });
 
-  it('keeps to ASCII where the terminal has nothing else', () => {
+  it('uses ASCII on a terminal without UTF-8', () => {
     const line = linesOf([{ type: 'file.written', what: 'kubeconfig → “here”…', path: '/tmp/ü' }], { isUtf8: false });
     expect(line).toEqual(['2026-09-11T10:00:00Z written  kubeconfig -> "here"...: /tmp/?']);
   });
 
-  it('lets nobody on the wire write to the terminal', () => {
+  it('replaces terminal control characters from the network', () => {
     const [line = ''] = linesOf([
       { type: 'boot.decided', mac: macOf(9), firmware: '\u001b[2J\u009b31mPXE\n2026 done', decision: 'silence\u202e' },
     ]);

@@ -7,9 +7,9 @@ import { renderInstant } from '../text/timestamp.ts';
 const wordWidth = 9;
 
 /**
- * The line, with a timestamp in UTC, that this event is worth, without the line break at its end; `undefined` when it
- * is worth none. `before` is the view without the event. A fault and a plan have more lines; those are indented.
- * Never wrapped and never coloured, so that it can be searched and copied.
+ * Renders an event as a line with a UTC timestamp and no trailing newline, or `undefined` if it is not shown. `before`
+ * is the view before the event. Faults and plans span several lines. Output is never wrapped or coloured, so that it
+ * can be searched and copied.
  */
 export function renderPlain(
   event: StampedEvent,

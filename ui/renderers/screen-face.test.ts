@@ -8,12 +8,12 @@ import { FakeTerminal } from '../testing/fake-terminal.ts';
 import { sampleFault, samplePlan, sampleRun, stamp } from '../testing/sample-run.ts';
 import { createScreenFace } from './screen-face.ts';
 
-// Otherwise a colour that should not be there could not be seen here: nothing is coloured in a pipe.
+// Force colour support. A pipe has none by default, which would hide unwanted colour from these tests.
 vi.hoisted(() => {
   process.env['FORCE_COLOR'] = '1';
 });
 
-/** Time that stands still until a test moves it. `asleep` resolves when the drawing waits for its next frame. */
+/** A manual clock. `asleep` resolves when the renderer waits for its next frame. */
 class SteppedClock implements Clock {
   #now = new Date('2026-09-11T10:00:30Z').getTime();
   #wake: (() => void) | undefined;
@@ -30,7 +30,7 @@ class SteppedClock implements Clock {
     });
   }
 
-  /** Moves on by this much, and resolves with the pause that follows the next frame, if there was one to draw. */
+  /** Advances the clock and resolves with the pause after the next frame, if one was drawn. */
   async advance(span: Millis): Promise<Millis> {
     await this.#asleep.promise;
     this.#asleep = Promise.withResolvers();
@@ -39,7 +39,7 @@ class SteppedClock implements Clock {
     return this.#asleep.promise;
   }
 
-  /** What a slow terminal does to whoever writes to it. */
+  /** Simulates the time that a write to a slow terminal takes. */
   pass(span: Millis): void {
     this.#now += span;
   }
@@ -53,7 +53,7 @@ function openFace(terminal = new FakeTerminal(), look = { isUtf8: false, hasColo
   const show = (...events: Event[]) => {
     for (const [index, event] of events.entries()) face.show(stamp(event, index));
   };
-  /** Time passes until the terminal shows something like this. */
+  /** Advances time until the terminal matches the pattern. */
   const see = async (pattern: RegExp) => {
     while (!pattern.test(terminal.text)) {
       await clock.advance(seconds(1));
@@ -80,8 +80,8 @@ const failed: Event = {
 const finished: Event = { type: 'run.finished', outcome: '1 machine failed', exitCode: 6, fault: sampleFault };
 const never = new AbortController().signal;
 
-describe('the screen', () => {
-  it('draws the state of the rack in place, and what is finished above it', async () => {
+describe('the TUI renderer', () => {
+  it('draws the rack state in place, with finished lines above it', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun);
     await clock.advance(seconds(1));
@@ -90,21 +90,21 @@ describe('the screen', () => {
     expect(terminal.text).toMatchInlineSnapshot(`
       "10:00:00 run      rackwright up rack.yaml: rack-7, 1 controlplane and 1 worker
       10:00:04 held     52:54:00:00:00:09 at 10.0.0.109: not in the rack file
-      10:00:07 plan     the plan is:
+      10:00:07 plan     proposed plan:
       Plan 3f9c2a10b7d8 for rack-7
 
       cp-1 (controlplane): 10.0.0.101 -> 10.0.0.11
           uuid 4c4c4544-0042-3510-8052-b4c04f593101, mac 52:54:00:00:00:01
           writes /dev/nvme0n1, serial S64FNX0R900001, 480 GB SAMSUNG
             MZQL2480HCJR-00A07
-          holds nothing that we know of
+          no existing data detected
 
       node-1 (worker): 10.0.0.102 -> 10.0.0.12
           uuid 4c4c4544-0042-3510-8052-b4c04f593102, mac 52:54:00:00:00:02
           writes /dev/sda, serial WD-WX42D70LAKF3, 1.92 TB
-          !! DESTROYS what is on it now: gpt, ext4 on sda2, lvm2-pv on sda3
+          !! DESTROYS existing data: gpt, ext4 on sda2, lvm2-pv on sda3
 
-      Steps, each as soon as those that it comes after are done:
+      Steps (each starts when its dependencies are done):
         1. cp-1: Install Talos
         2. node-1: Install Talos
         3. Bootstrap etcd
@@ -115,10 +115,10 @@ describe('the screen', () => {
       10:00:08 approved plan 3f9c2a10b7d8
       10:00:00 done     cp-1: Install Talos (0s)
       rack-7   up: 1 of 3 steps in 32s
-          LANE               DONE   STEP            FOR
+          NAME               DONE   STEP            ELAPSED
       > = 52:54:00:00:00:09         held
             10.0.0.109: not in the rack file
-        @ eth1                      answers boots
+        @ eth1                      serving boots
             at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB
         . rack-7             0/1    Bootstrap etcd
         o node-1             0/1    Install Talos
@@ -127,7 +127,7 @@ describe('the screen', () => {
     await face.close();
   });
 
-  it('counts the seconds of a step though nothing happens', async () => {
+  it('updates the elapsed time of a step without new events', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun);
     await clock.advance(seconds(1));
@@ -138,17 +138,17 @@ describe('the screen', () => {
     await face.close();
   });
 
-  it('leaves the last state and every finished line on the terminal when it closes', async () => {
+  it('leaves the final state and all finished lines on the terminal when it closes', async () => {
     const { terminal, show, face } = openFace();
     show(...sampleRun, done, failed, finished);
     await face.close();
     expect(terminal.text).toContain('failed   node-1: Install Talos: not done after 15m00s');
     expect(terminal.text.match(/code core\/step-timeout/g)).toHaveLength(1);
-    expect(terminal.text).toContain('rack-7   up has ended: 1 machine failed\n');
+    expect(terminal.text).toContain('rack-7   up ended: 1 machine failed\n');
     expect(terminal.text).toMatch(/\+ cp-1 +1\/1 +done$/m);
   });
 
-  it('is never wider than a terminal of 80 columns, and does not write in its last one', async () => {
+  it('fits 80 columns and leaves the last one unused', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun, failed, { type: 'file.written', what: 'kubeconfig', path: `/${'x'.repeat(200)}` });
     await clock.advance(seconds(1));
@@ -156,7 +156,7 @@ describe('the screen', () => {
     expect(terminal.widest).toBeLessThan(80);
   });
 
-  it('does not use the alternate screen, erase the history, or colour what is not to be coloured', async () => {
+  it('does not use the alternate screen, erase scrollback or use colour when disabled', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun, failed);
     await clock.advance(seconds(1));
@@ -168,7 +168,7 @@ describe('the screen', () => {
     expect(terminal.text).toMatch(/^[ -~\n]*$/);
   });
 
-  it('colours where it may', async () => {
+  it('uses colour when enabled', async () => {
     const { terminal, clock, show, face } = openFace(new FakeTerminal(), { isUtf8: true, hasColour: true });
     show(...sampleRun, failed);
     await clock.advance(seconds(1));
@@ -177,7 +177,7 @@ describe('the screen', () => {
     expect(terminal.text).toMatch(/✗ node-1 +0\/1 +Install Talos/);
   });
 
-  it('gives the cursor back', async () => {
+  it('restores the cursor', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun);
     await clock.advance(seconds(1));
@@ -185,7 +185,7 @@ describe('the screen', () => {
     expect(terminal.raw.lastIndexOf('\u001b[?25h')).toBeGreaterThan(terminal.raw.lastIndexOf('\u001b[?25l'));
   });
 
-  it('draws one frame for a hundred events, a tenth of a second later', async () => {
+  it('batches a hundred events into one frame after 100 ms', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun);
     expect(await clock.advance(millis(100))).toBe(100);
@@ -207,7 +207,7 @@ describe('the screen', () => {
     await face.close();
   });
 
-  it('draws seldom where a frame takes long, so that a serial line does not hold up the boots', async () => {
+  it('draws less often when frames are slow, so that a serial line does not delay boots', async () => {
     const terminal = new FakeTerminal();
     const { clock, show, face } = openFace(terminal);
     const write = terminal._write.bind(terminal);
@@ -220,7 +220,7 @@ describe('the screen', () => {
     await face.close();
   });
 
-  it('writes no more than a line of 9600 baud carries, though the system takes it at once', async () => {
+  it('limits output to 9600 baud even if writes return immediately', async () => {
     const look = { isUtf8: false, hasColour: false, bytesPerSecond: 960 };
     const { terminal, clock, show, face } = openFace(new FakeTerminal(), look);
     show(...sampleRun);
@@ -230,7 +230,7 @@ describe('the screen', () => {
     await face.close();
   });
 
-  it('takes 80 by 24 for the size of a terminal that does not know it', async () => {
+  it('defaults to 80x24 when the terminal reports no size', async () => {
     const { terminal, clock, show, face } = openFace(new FakeTerminal({ columns: 0, rows: 0 }));
     show(...sampleRun);
     await clock.advance(seconds(1));
@@ -239,7 +239,7 @@ describe('the screen', () => {
     await face.close();
   });
 
-  it('goes away without a word when the terminal does', async () => {
+  it('stops silently when the terminal is closed', async () => {
     const { terminal, clock, show, face } = openFace();
     show(...sampleRun);
     await clock.advance(seconds(1));
@@ -250,8 +250,8 @@ describe('the screen', () => {
   });
 });
 
-describe('keys, while a run is shown to whoever has begun it', () => {
-  it('open the other pages, and never end the run', async () => {
+describe('keys during a run', () => {
+  it('open other pages and never end the run', async () => {
     const interrupt = vi.fn<() => void>();
     const { input, show, see, face } = openFace(undefined, undefined, interrupt);
     show(...sampleRun);
@@ -259,12 +259,12 @@ describe('keys, while a run is shown to whoever has begun it', () => {
     input.write('7');
     await see(/\[7 boot\]/);
     input.write('q');
-    await see(/Ctrl-C ends it at its next safe point/);
+    await see(/Ctrl-C to stop it at its next safe/);
     await face.close();
     expect(interrupt).not.toHaveBeenCalled();
   });
 
-  it('ask to leave by Ctrl-C as everywhere, each time', async () => {
+  it('forward every Ctrl-C as an interrupt', async () => {
     const asked = [Promise.withResolvers<undefined>(), Promise.withResolvers<undefined>()];
     const { input, show, see, face } = openFace(undefined, undefined, () => asked.shift()?.resolve(undefined));
     const [first, second] = asked;
@@ -277,12 +277,12 @@ describe('keys, while a run is shown to whoever has begun it', () => {
     await face.close();
   });
 
-  it('belong to the question while there is one, and are nowhere in what stays on the terminal', async () => {
+  it('go to an open prompt, and leave no hints in the final output', async () => {
     const { terminal, input, show, see, face } = openFace(undefined, undefined, () => undefined);
     show(...sampleRun.slice(0, 8));
     await see(/\[3 run\]/);
     const answer = face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never);
-    await terminal.shows(/Type its name to go on, or nothing to leave:$/);
+    await terminal.shows(/Type its name to confirm, or Enter to cancel:$/);
     input.write('node-1\n');
     expect(await answer).toBe('yes');
     show({ type: 'plan.approved', plan: samplePlan.digest });
@@ -290,11 +290,11 @@ describe('keys, while a run is shown to whoever has begun it', () => {
     input.write('2');
     await see(/\[2 machines\]/);
     await face.close();
-    expect(terminal.text).toMatch(/ {2}LANE/);
+    expect(terminal.text).toMatch(/ {2}NAME/);
     expect(terminal.text).not.toMatch(/machines\]|Ctrl-C/);
   });
 
-  it('end with the terminal, and the run goes on', async () => {
+  it('stop with the terminal while the run continues', async () => {
     const { input, show, see, face } = openFace(undefined, undefined, () => undefined);
     show(...sampleRun);
     await see(/\[3 run\]/);
@@ -305,25 +305,25 @@ describe('keys, while a run is shown to whoever has begun it', () => {
   });
 });
 
-describe('the question', () => {
-  it('stands below the plan, alone, and the screen comes back after it', async () => {
+describe('the prompt', () => {
+  it('appears alone below the plan, and the TUI returns afterwards', async () => {
     const { terminal, clock, input, show, face } = openFace();
     show(...sampleRun.slice(0, 8));
     await clock.advance(seconds(1));
     const answer = face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never);
-    await terminal.shows(/Type its name to go on, or nothing to leave:$/);
-    expect(terminal.text).not.toContain('  LANE');
+    await terminal.shows(/Type its name to confirm, or Enter to cancel:$/);
+    expect(terminal.text).not.toContain('  NAME');
     expect(terminal.text.match(/serial S64FNX0R900001/g)).toHaveLength(1);
     input.write('node-1\n');
     expect(await answer).toBe('yes');
     show({ type: 'plan.approved', plan: samplePlan.digest });
     await clock.advance(seconds(1));
-    expect(terminal.text).toContain('  LANE');
-    expect(terminal.text.match(/the plan is:/g)).toHaveLength(1);
+    expect(terminal.text).toContain('  NAME');
+    expect(terminal.text.match(/proposed plan:/g)).toHaveLength(1);
     await face.close();
   });
 
-  it('is not drawn over by what happens meanwhile', async () => {
+  it('is not overdrawn by new events', async () => {
     const { terminal, clock, input, show, face } = openFace();
     show(...sampleRun.slice(0, 8));
     await clock.advance(seconds(1));
@@ -339,7 +339,7 @@ describe('the question', () => {
     await face.close();
   });
 
-  it('does not keep a face from closing', async () => {
+  it('does not block the renderer from closing', async () => {
     const { terminal, show, face } = openFace();
     show(...sampleRun.slice(0, 8));
     const answer = face.askToWrite(samplePlan, { needsTypedNames: [] }, never);

@@ -14,7 +14,7 @@ import { askToWrite } from './ask-to-write.ts';
 import type { Face, FaceOptions } from './face.ts';
 import { openSink } from './sink.ts';
 
-/** The live screen: what is finished scrolls by above; below, the page of the run is drawn in place, and takes keys. */
+/** Creates the TUI renderer: finished lines scroll above, and the interactive run page is redrawn in place below. */
 export function createScreenFace(options: FaceOptions): Face {
   const { clock, input, onInterrupt } = options;
   const sink = openSink(options.out);
@@ -29,14 +29,14 @@ export function createScreenFace(options: FaceOptions): Face {
   let isPressed = false;
   let drawnSecond = 0;
   let pauses = framePauses(millis(0));
-  /** By the steady clock. */
+  /** Monotonic time. */
   let newsDueAt = 0;
   let screen: LiveScreen | undefined;
   let browser: RunBrowser | undefined;
-  // A terminal that is hung up while it is read must not end the process.
+  // A terminal hangup during a read must not crash the process.
   if (onInterrupt !== undefined) input.on('error', () => undefined);
 
-  // A question has the terminal for itself: frames wait until it is answered.
+  // A prompt has exclusive use of the terminal: frames wait until it is answered.
   let turn: Promise<unknown> = Promise.resolve();
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
     const result = turn.then(work);
@@ -58,7 +58,7 @@ export function createScreenFace(options: FaceOptions): Face {
     drawnSecond = secondOf(now());
     const lines = pending;
     pending = [];
-    // A terminal is needed for that, and whoever has none need not wait until pages and Ink are loaded.
+    // Load the pages and Ink lazily, so that runs without a terminal do not pay for them.
     browser ??= new (await import('../pages/run-browser.ts')).RunBrowser(options);
     const onKey = onInterrupt === undefined ? undefined : press;
     screen ??= (await import('../screen/open-screen.tsx')).openScreen(terminal, { ...options, onKey, isAlone: false });
@@ -78,7 +78,7 @@ export function createScreenFace(options: FaceOptions): Face {
     }
   };
   const drawing = draw();
-  // Told by close; until then a fault of drawing must not end the process.
+  // `close` rethrows a drawing error. Until then it must not crash the process.
   drawing.catch(() => undefined);
 
   return {
@@ -101,7 +101,7 @@ export function createScreenFace(options: FaceOptions): Face {
     close: async () => {
       closing.abort();
       await inTurn(async () => {
-        // What stays on the terminal speaks of no keys.
+        // Draw a final frame without key hints.
         if (isDirty || (screen !== undefined && onInterrupt !== undefined)) await paint();
         await screen?.close();
       });

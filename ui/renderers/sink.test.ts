@@ -21,7 +21,7 @@ describe('openSink', () => {
     expect(written).toBe('one two');
   });
 
-  it('goes on without a reader: a broken pipe is nobody’s fault here', async () => {
+  it('ignores a broken pipe', async () => {
     const pipe = new PassThrough();
     const sink = openSink(pipe);
     pipe.destroy(Object.assign(new Error('write EPIPE'), { code: 'EPIPE' }));

@@ -1,4 +1,4 @@
-/** A stream that text is written to: standard output, standard error, or a test's own. */
+/** A text output stream: stdout, stderr or a test double. */
 export interface OutputStream extends NodeJS.WritableStream {
   readonly isTTY?: boolean;
   readonly columns?: number;
@@ -7,13 +7,12 @@ export interface OutputStream extends NodeJS.WritableStream {
 
 export interface Sink {
   write(text: string): void;
-  /** Resolves when what was written has left, or when nobody reads any more. */
+  /** Resolves when all output is flushed, or when the reader is gone. */
   flush(): Promise<void>;
 }
 
 /**
- * Writes for as long as somebody reads. A pipe that was closed and a terminal that was hung up end the drawing, never
- * the install behind it.
+ * Wraps a stream and ignores writes after an error. A closed pipe or terminal hangup ends the output, never the run.
  */
 export function openSink(stream: OutputStream): Sink {
   let isGone = false;

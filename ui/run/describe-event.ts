@@ -9,33 +9,33 @@ import type { Tone } from './machine-state.ts';
 import type { RunView, StepView } from './run-view.ts';
 import { stepName } from './step-name.ts';
 
-/** What is to be said of an event: a word that names its kind, and one sentence or more. */
+/** The text for an event: a one-word label and one or more lines. */
 export interface EventLines {
   readonly word: string;
   readonly lines: readonly [string, ...string[]];
   readonly tone?: Tone;
-  /** It tells a fault: in plain mode it goes to the error stream. */
+  /** The event reports a fault, which goes to stderr in plain mode. */
   readonly isFault?: true;
-  /** The live screen shows the same for as long as it matters. */
+  /** The TUI shows this in its live area, so it is left out of the scrollback. */
   readonly isPassing?: true;
 }
 
-/** Reasons for dropped packets that are told once each; what comes after that many is only counted. */
+/** Maximum number of distinct drop reasons that are printed. Further ones are only counted. */
 const toldDropReasons = 20;
 
-/** Strangers that are told one by one: anybody can invent more, and a terminal is slow. */
+/** Maximum number of unknown machines that are printed: MAC addresses are easy to spoof, and terminals are slow. */
 const toldStrangers = 64;
 
 /**
- * What an event has to tell, or `undefined` when it tells nothing new. `before` is the view without the event, so that
- * a thing that is said again and again is told when it changes.
+ * Describes an event, or returns `undefined` if it adds nothing new. `before` is the view before the event, so that a
+ * repeated message is printed only when it changes.
  */
 export function describeEvent(event: StampedEvent, before: RunView): EventLines | undefined {
   switch (event.type) {
     case 'run.started':
       return {
         word: 'run',
-        lines: [`${event.command}: ${event.rack}, ${countRoles(event.machines) || 'no machine named yet'}`],
+        lines: [`${event.command}: ${event.rack}, ${countRoles(event.machines) || 'no machines listed yet'}`],
       };
     case 'boot.listening':
       return {
@@ -48,13 +48,13 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       if (isStranger && before.strangers.length >= toldStrangers) return undefined;
       if (isStranger && before.strangers.some(({ mac }) => mac === event.mac)) return undefined;
       const who = event.machine === undefined ? event.mac : `${event.machine} (${event.mac})`;
-      return { word: 'boot', lines: [`${who} by ${event.firmware}: ${event.decision}`], isPassing: true };
+      return { word: 'boot', lines: [`${who} via ${event.firmware}: ${event.decision}`], isPassing: true };
     }
     case 'boot.asked':
     case 'boot.addressed':
     case 'file.probed':
     case 'file.started':
-      // Of these only what they come to is told: the machine's row, or `rackwright boot trace`.
+      // These appear only in summary, in the machine's row or in `rackwright boot trace`.
       return undefined;
     case 'file.served':
       if (event.bytes === 0) return undefined;
@@ -63,19 +63,19 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
         lines: [
           event.complete
             ? `${event.file} to ${event.address} over ${event.protocol}, ${renderBytes(event.bytes)}`
-            : `${event.file} to ${event.address} over ${event.protocol}, broken off after ${renderBytes(event.bytes)}`,
+            : `${event.file} to ${event.address} over ${event.protocol}, aborted after ${renderBytes(event.bytes)}`,
         ],
         isPassing: true,
       };
     case 'packet.dropped':
       if (before.drops.has(event.reason) || before.drops.size >= toldDropReasons) return undefined;
-      return { word: 'dropped', lines: [`a packet from ${event.from}: ${event.reason}`], isPassing: true };
+      return { word: 'dropped', lines: [`packet from ${event.from}: ${event.reason}`], isPassing: true };
     case 'lease.changed': {
       if (event.state === 'renewed') return undefined;
       const sentence = {
         given: `${event.address} to ${event.mac}`,
-        released: `${event.address} given back by ${event.mac}`,
-        conflict: `${event.address} is used by somebody who did not get it from us; ${event.mac} gets another one`,
+        released: `${event.address} released by ${event.mac}`,
+        conflict: `address conflict: ${event.address} is used by a host without a lease; ${event.mac} gets another address`,
       }[event.state];
       return { word: 'lease', lines: [sentence], ...(event.state === 'conflict' ? {} : { isPassing: true }) };
     }
@@ -94,13 +94,13 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       return { word: 'held', lines: [`${who}: ${event.reason}`], tone: 'bad' };
     }
     case 'check.finished': {
-      // What passed and what nobody knows is counted in the plan.
+      // Passed and unknown checks are summarized in the plan.
       if (event.status !== 'fail') return undefined;
       const who = event.machine === undefined ? event.check : `${event.machine}: ${event.check}`;
       if (event.override !== undefined)
         return {
           word: 'override',
-          lines: [`${who}: ${event.says}`, `goes on because: ${event.override}`],
+          lines: [`${who}: ${event.says}`, `override reason: ${event.override}`],
           tone: 'loud',
         };
       return {
@@ -113,18 +113,18 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       return { word: 'found', lines: [`${event.says}.`, ...event.evidence], tone: 'loud' };
     case 'status.changed': {
       const { severity, says, next, isOver } = event;
-      if (isOver) return { word: 'over', lines: [says], tone: 'good' };
+      if (isOver) return { word: 'resolved', lines: [says], tone: 'good' };
       return { word: severity, lines: [says, ...(next === undefined ? [] : [`next  ${next}`])], tone: 'bad' };
     }
     case 'backup.found':
-      return { word: 'backup', lines: [`the newest one is of ${event.takenAt}: ${event.path}`], isPassing: true };
+      return { word: 'backup', lines: [`latest backup taken at ${event.takenAt}: ${event.path}`], isPassing: true };
     case 'plan.doubted':
     case 'machine.claimed':
-      return { word: 'careful', lines: [event.reason], tone: 'loud' };
+      return { word: 'warning', lines: [event.reason], tone: 'loud' };
     case 'plan.proposed':
-      // How the run ends says it in one line.
+      // An empty plan is reported by the run's outcome.
       if (event.plan.steps.length === 0) return undefined;
-      return { word: 'plan', lines: ['the plan is:', ...renderPlan(event.plan).split('\n')] };
+      return { word: 'plan', lines: ['proposed plan:', ...renderPlan(event.plan).split('\n')] };
     case 'plan.approved':
       return { word: 'approved', lines: [`plan ${event.plan.slice(0, 12)}`] };
     case 'step.started':
@@ -137,7 +137,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       const span = renderDuration(spanBetween(stepIn(before, event.step)?.since, event.at));
       return {
         word: 'done',
-        lines: [`${stepName(event)} (${event.alreadyDone ? 'was done already' : span})`],
+        lines: [`${stepName(event)} (${event.alreadyDone ? 'already done' : span})`],
         tone: 'good',
       };
     }
@@ -150,7 +150,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
     case 'step.held':
       return {
         word: 'held',
-        lines: [`${stepName(event)}: not started, because it comes after ${event.because}`],
+        lines: [`${stepName(event)}: not started because it depends on ${event.because}`],
         tone: 'bad',
       };
     case 'order.given':
@@ -158,13 +158,13 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
     case 'file.written':
       return { word: 'written', lines: [`${event.what}: ${event.path}`] };
     case 'run.interrupted':
-      return { word: 'leaving', lines: [interruption(event.inFlight)], tone: 'loud' };
+      return { word: 'stopping', lines: [interruption(event.inFlight)], tone: 'loud' };
     case 'run.finished': {
       const end = `${event.outcome} (exit code ${event.exitCode})`;
       const next = event.next === undefined ? [] : [`next  ${event.next}`];
       const tone = event.exitCode === 0 ? 'good' : 'bad';
       const told = event.fault === undefined || isTold(event.fault, before) ? [] : renderFault(event.fault);
-      // Of a plan that was only shown nothing has gone wrong.
+      // Exit code 2 means that changes are pending, which is not a failure.
       const isFault = event.exitCode !== 0 && event.exitCode !== 2;
       return {
         word: isFault ? 'ended' : 'finished',
@@ -179,22 +179,22 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
 function describeOrder({ order, machine = '', reason = '' }: Extract<StampedEvent, { type: 'order.given' }>): string {
   switch (order) {
     case 'pause':
-      return `nothing new is begun, and machines under way are brought to their end: ${reason}`;
+      return `operations paused; machines in progress will finish: ${reason}`;
     case 'resume':
-      return 'it goes on';
+      return 'operations resumed';
     case 'abort':
-      return 'somebody ends this run from another terminal';
+      return 'abort requested from another terminal';
     case 'lock':
-      return `${machine} is touched by no operation: ${reason}`;
+      return `${machine} locked: ${reason}`;
     case 'unlock':
-      return `${machine} may be touched again`;
+      return `${machine} unlocked`;
   }
 }
 
 const interruption = (inFlight: readonly string[]): string =>
   inFlight.length === 0
-    ? 'nothing is in flight, and nothing more is started'
-    : `nothing more is started; waiting for ${inFlight.join(', ')}`;
+    ? 'no steps in progress; no new steps will start'
+    : `no new steps will start; waiting for ${inFlight.join(', ')}`;
 
 const stepIn = (view: RunView, id: string): StepView | undefined => view.steps.find((step) => step.id === id);
 

@@ -1,7 +1,7 @@
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { RunView, StepView } from './run-view.ts';
 
-/** The steps of a plan, with what is already known of those that were there before. */
+/** Returns a plan's steps, keeping the state of those that are already known. */
 export function foldPlan(steps: readonly StepView[], plan: PlanView): readonly StepView[] {
   const known = new Map(steps.map((step) => [step.id, step]));
   return plan.steps.map(
@@ -16,8 +16,8 @@ export function foldPlan(steps: readonly StepView[], plan: PlanView): readonly S
 }
 
 /**
- * The view after something happened to one step. The first time that a step is heard of is when it began; from then
- * on it waits, until an event says otherwise. A reason holds until the next one, or until the step ends, and its deadline with it.
+ * Applies a change to one step. A step starts with its first event and is `waiting` until an event says otherwise. A
+ * reason and its deadline last until the next reason or the end of the step.
  */
 export function changeStep(
   view: RunView,

@@ -9,19 +9,19 @@ const stepOf = (id: string, ...events: Event[]) => viewAfter(...events).steps.fi
 const proposed: Event = { type: 'plan.proposed', plan: samplePlan };
 
 describe('foldView', () => {
-  it('knows the machines of the rack file before any was seen', () => {
+  it('lists the machines of the rack file before any is seen', () => {
     expect(viewAfter(started).machines).toEqual([
       { name: 'cp-1', role: 'controlplane' },
       { name: 'node-1', role: 'worker' },
     ]);
   });
 
-  it('starts anew with a new run', () => {
+  it('resets on a new run', () => {
     const view = foldView(viewAfter(...sampleRun), stamp(started, 60));
     expect(view).toEqual({ ...viewAfter(started), startedAt: '2026-09-11T10:01:00.250Z' });
   });
 
-  it('does not change the view that it is given', () => {
+  it('does not mutate its input', () => {
     const before = viewAfter(...sampleRun);
     const copy = structuredClone(before);
     const events: Event[] = [
@@ -33,7 +33,7 @@ describe('foldView', () => {
     expect(before).toEqual(copy);
   });
 
-  it('keeps so many strangers at most, and tells the first of them only', () => {
+  it('caps the unknown machines that it stores and prints', () => {
     const held = Array.from(
       { length: 1100 },
       (_, number): Event => ({
@@ -49,7 +49,7 @@ describe('foldView', () => {
     expect(viewAfter(...held).strangers).toHaveLength(1024);
   });
 
-  it('takes a machine that its firmware boots again for booting', () => {
+  it('marks a machine as booting when its firmware boots again', () => {
     const view = viewAfter(
       started,
       { type: 'machine.observed', machine: 'cp-1', address: '10.0.0.101', stage: 'running' },
@@ -64,7 +64,7 @@ describe('foldView', () => {
     expect(view.machines[0]).toMatchObject({ stage: 'booting', address: '10.0.0.101', boot: { mac: macOf(1) } });
   });
 
-  it('takes a machine of the file that is given no boot file for held', () => {
+  it('marks a listed machine as held when it is offered no boot file', () => {
     const held: Event = {
       type: 'boot.decided',
       mac: macOf(1),
@@ -75,7 +75,7 @@ describe('foldView', () => {
     expect(viewAfter(started, held).machines[0]?.stage).toBe('held');
   });
 
-  it('shows a stranger once, with all that is known of it and the newest reason to hold it', () => {
+  it('merges the events of an unknown machine and keeps the newest hold reason', () => {
     const held: Event = {
       type: 'machine.held',
       mac: macOf(9),
@@ -88,7 +88,7 @@ describe('foldView', () => {
     expect(viewAfter(started, booted, held).strangers).toEqual([stranger]);
   });
 
-  it('forgets a stranger that turns out to be a machine of the file', () => {
+  it('drops an unknown machine that turns out to be in the rack file', () => {
     const held: Event = { type: 'machine.held', mac: macOf(1), address: '10.0.0.101', reason: 'not in the rack file' };
     const byMac: Event = { type: 'boot.decided', mac: macOf(1), machine: 'cp-1', firmware: 'UEFI', decision: 'boot' };
     const byAddress: Event = { type: 'machine.observed', machine: 'cp-1', address: '10.0.0.101', stage: 'maintenance' };
@@ -96,7 +96,7 @@ describe('foldView', () => {
     expect(viewAfter(started, held, byAddress).strangers).toEqual([]);
   });
 
-  it('keeps the last file that was fetched, and not a question for its size', () => {
+  it('keeps the last file transfer and ignores size probes', () => {
     const served: Event = {
       type: 'file.served',
       address: '10.0.0.101',
@@ -110,7 +110,7 @@ describe('foldView', () => {
     );
   });
 
-  it('has the steps of a plan in its order, planned', () => {
+  it('lists the steps of a plan in order, as planned', () => {
     expect(viewAfter(started, proposed).steps).toEqual([
       { id: 'install/cp-1', title: 'Install Talos', machine: 'cp-1', status: 'planned' },
       { id: 'install/node-1', title: 'Install Talos', machine: 'node-1', status: 'planned' },
@@ -118,7 +118,7 @@ describe('foldView', () => {
     ]);
   });
 
-  it('counts the time of a step from when it was first looked at', () => {
+  it('times a step from its first event', () => {
     const step = stepOf(
       'bootstrap',
       proposed,
@@ -129,7 +129,7 @@ describe('foldView', () => {
     expect(step).toMatchObject({ status: 'running', since: '2026-09-11T10:00:01.250Z', reason: 'no leader yet' });
   });
 
-  it('knows until when a step may wait, by the last reason alone', () => {
+  it('takes the deadline of a step from the last reason only', () => {
     const wait = { type: 'step.waiting', step: 'bootstrap', title: 'Bootstrap etcd' } as const;
     const first = { ...wait, reason: 'etcd is preparing', leftMillis: 60_000 };
     expect(stepOf('bootstrap', first)?.deadline).toBe(Date.parse('2026-09-11T10:01:00.250Z'));
@@ -147,7 +147,7 @@ describe('foldView', () => {
     expect(step?.status).toBe('done');
   });
 
-  it('keeps why a step failed and why another was held', () => {
+  it('keeps the reasons for failed and held steps', () => {
     const events: Event[] = [
       proposed,
       { type: 'step.failed', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1', fault: sampleFault },
@@ -157,7 +157,7 @@ describe('foldView', () => {
     expect(stepOf('bootstrap', ...events)).toMatchObject({ status: 'held', reason: 'install/cp-1' });
   });
 
-  it('keeps what is known of a step when the plan is proposed again', () => {
+  it('keeps step state when the plan is proposed again', () => {
     const done: Event = {
       type: 'step.done',
       step: 'install/cp-1',
@@ -168,7 +168,7 @@ describe('foldView', () => {
     expect(stepOf('install/cp-1', proposed, done, proposed)?.status).toBe('done');
   });
 
-  it('shows a step that was in no plan', () => {
+  it('shows a step that is not in the plan', () => {
     expect(stepOf('extra', { type: 'step.waiting', step: 'extra', title: 'extra', reason: 'why not' })).toMatchObject({
       title: 'extra',
       status: 'waiting',

@@ -8,10 +8,10 @@ import { emptyView, type MachineView, type RunView, type StepView, type Stranger
 
 type EventOf<Type extends StampedEvent['type']> = Extract<StampedEvent, { type: Type }>;
 
-/** Strangers that are shown: anybody can invent more. Who was silent for longest goes first. */
+/** Maximum number of unknown machines kept, because MAC addresses are easy to spoof. The oldest is dropped first. */
 const mostStrangers = 1024;
 
-/** The view after this event. Pure: the same events give the same view, whoever folds them and whenever. */
+/** Returns the view after this event. Pure: the same events always produce the same view. */
 export function foldView(view: RunView, event: StampedEvent): RunView {
   const after = foldRun(view, event);
   const boots = foldBoot(after.boots, event);
@@ -37,7 +37,7 @@ function foldRun(view: RunView, event: StampedEvent): RunView {
       return foldDecision(view, event);
     case 'file.served': {
       const { address, file, protocol, bytes, complete } = event;
-      // A TFTP client asks for the size first and an HTTP client sends HEAD: nothing was fetched yet.
+      // A TFTP size request or an HTTP HEAD is not a transfer.
       return bytes === 0 ? view : { ...view, transfer: { address, file, protocol, bytes, complete } };
     }
     case 'packet.dropped':
@@ -111,7 +111,7 @@ function deadlineOf({ at, leftMillis }: EventOf<'step.waiting'>): Pick<StepView,
   return now === undefined || leftMillis === undefined ? {} : { deadline: millis(now + leftMillis) };
 }
 
-/** What passes now has not failed, whatever an earlier look said. */
+/** Updates the failed checks. A check that passes now is removed, whatever it reported earlier. */
 function foldCheck(view: RunView, { type: _, at: __, ...result }: EventOf<'check.finished'>): RunView {
   const isSame = ({ check, machine }: CheckResult) => check === result.check && machine === result.machine;
   const others = view.failedChecks.filter((one) => !isSame(one));
@@ -119,7 +119,7 @@ function foldCheck(view: RunView, { type: _, at: __, ...result }: EventOf<'check
   return { ...view, failedChecks: result.status === 'fail' ? [...others, result] : others };
 }
 
-/** A machine that its firmware boots again is booting, or held, whatever was seen of it before. */
+/** A machine whose firmware boots again is booting or held, regardless of its earlier stage. */
 function foldDecision(view: RunView, event: EventOf<'boot.decided'>): RunView {
   const { mac, firmware, decision, machine } = event;
   if (machine === undefined) {

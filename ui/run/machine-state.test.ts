@@ -10,33 +10,33 @@ const steps = (...statuses: StepStatus[]) => ({
 });
 
 describe('stateOf', () => {
-  it('says that a machine was not seen, until it is', () => {
+  it('is "not seen" until the machine is observed', () => {
     expect(stateOf(machine, steps()).word).toBe('not seen');
   });
 
-  it("says Talos' own word for the stage", () => {
+  it('uses the Talos stage name', () => {
     expect(stateOf({ ...machine, stage: 'shutting down' }, steps())).toBe(machineStates['shutting down']);
   });
 
-  it('shows a stage that it never heard of as it is', () => {
+  it('shows an unknown stage verbatim', () => {
     expect(stateOf({ ...machine, stage: 'levitating' }, steps())).toMatchObject({ word: 'levitating', ascii: '?' });
   });
 
-  it('puts a failed step above whatever the machine does', () => {
+  it('gives a failed step precedence over the stage', () => {
     expect(stateOf({ ...machine, stage: 'running' }, steps('done', 'failed', 'held')).word).toBe('failed');
   });
 
-  it('calls a machine ready only when every step of it is done', () => {
+  it('is ready only when all steps of the machine are done', () => {
     expect(stateOf({ ...machine, stage: 'running' }, steps('done', 'running')).word).toBe('running');
     expect(stateOf({ ...machine, stage: 'running' }, steps('done', 'done')).word).toBe('ready');
   });
 
-  it('does not call a machine ready that was only found', () => {
+  it('is not ready for a machine that was only discovered', () => {
     const { steps: found } = steps('done');
     expect(stateOf({ ...machine, stage: 'maintenance' }, { steps: found }).word).toBe('maintenance');
   });
 
-  it('takes no notice of the steps of others', () => {
+  it('ignores the steps of other machines', () => {
     expect(stateOf({ ...machine, name: 'cp-2' }, steps('failed')).word).toBe('not seen');
   });
 

@@ -1,7 +1,7 @@
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { MachineView, StepView } from './run-view.ts';
 
-/** How a thing is coloured, by what it means; the words and glyphs say the same without colour. */
+/** A semantic colour. Words and glyphs carry the same meaning without colour. */
 export type Tone = 'good' | 'bad' | 'busy' | 'quiet' | 'loud';
 
 export interface MachineState {
@@ -11,7 +11,7 @@ export interface MachineState {
   readonly tone: Tone;
 }
 
-/** Every state that a machine is shown in. Those between `held` and `not seen` are Talos' stages. */
+/** All displayed machine states. Most of those between `held` and `not seen` are Talos stages. */
 export const machineStates = {
   failed: { word: 'failed', glyph: '✗', ascii: '!', tone: 'bad' },
   held: { word: 'held', glyph: '‖', ascii: '=', tone: 'bad' },
@@ -32,8 +32,8 @@ export const machineStates = {
 const states: Readonly<Record<string, MachineState>> = machineStates;
 
 /**
- * What its steps say of a machine, else what was last seen of it. It is ready when all that the plan has for it is
- * done: to have been found, before there is a plan, is not enough.
+ * Derives a machine's state from its steps, or else from its last observed stage. It is ready only when all its planned
+ * steps are done; being discovered before there is a plan is not enough.
  */
 export function stateOf(
   machine: MachineView,

@@ -1,4 +1,4 @@
-/** `derive`, worked out once for each object that never changes: most of what a frame is made of is what the last one was made of. */
+/** Memoizes `derive` per immutable object. Most of a frame's input is unchanged from the previous frame. */
 export function onceForEach<From extends object, To>(derive: (from: From) => To): (from: From) => To {
   const derived = new WeakMap<From, To>();
   return (from) => {

@@ -3,8 +3,8 @@ import { type Millis, millis, minutes } from '../../core/values/millis.ts';
 import { beginningOf, type RunView } from './run-view.ts';
 
 /**
- * About how long a run that was approved still takes, by the estimates of its plan and what is done of it; `undefined` before
- * that, at its end, and when it takes longer than estimated. `now` is in milliseconds since 1970.
+ * Estimates the remaining time of an approved run from its plan and progress. Returns `undefined` before approval,
+ * after the run ends and once the estimate is exceeded. `now` is Unix time in milliseconds.
  */
 export function remainingTime({ plan, approved, steps, outcome }: RunView, now: Millis): Millis | undefined {
   if (plan === undefined || approved === undefined || outcome !== undefined) return undefined;

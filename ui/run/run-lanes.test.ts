@@ -12,22 +12,22 @@ const textOf = ({ name, state, done, does, why }: Lane) =>
   `${state.ascii} ${name} ${done === undefined ? '' : `${done.count}/${done.of} `}${does}: ${why}`;
 
 describe('the lanes of a run', () => {
-  it('are its machines, what concerns them all, who was seen, and who answers boots; what is under way comes first', () => {
+  it('cover machines, rack-wide steps, unknown machines and the boot server, active first', () => {
     expect(show(viewAfter(...sampleRun))).toEqual([
       '* cp-1 0/1 Install Talos: the installer writes /dev/nvme0n1',
       '= 52:54:00:00:00:09 held: 10.0.0.109: not in the rack file',
-      '@ eth1 answers boots: at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB',
+      '@ eth1 serving boots: at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB',
       '. rack-7 0/1 Bootstrap etcd: ',
       'o node-1 0/1 Install Talos: ',
     ]);
   });
 
-  it('tell of each machine how it boots while there is no plan', () => {
+  it('show the boot progress of each machine before there is a plan', () => {
     const boot: Event = { type: 'boot.decided', mac: macOf(1), machine: 'cp-1', firmware: 'BIOS', decision: 'iPXE' };
     expect(show(viewAfter(started, boot))).toEqual(['> cp-1 booting: BIOS: iPXE', '. node-1 not seen: ']);
   });
 
-  it('have what has failed before all else, and what is done after it', () => {
+  it('sort failed lanes first and finished lanes last', () => {
     const about = { title: 'Install Talos' };
     const lanes = show(
       viewAfter(
@@ -41,12 +41,12 @@ describe('the lanes of a run', () => {
     expect(lanes.at(-1)).toBe('+ cp-1 1/1 done: ');
   });
 
-  it('leave out the machines for which a plan has nothing', () => {
+  it('omit machines without steps in the plan', () => {
     const plan = { ...samplePlan, steps: samplePlan.steps.slice(0, 1) };
     expect(show(viewAfter(started, { type: 'plan.proposed', plan }))).toEqual(['. cp-1 0/1 Install Talos: ']);
   });
 
-  it('estimate what is left of a machine by what its steps take, less the time that they have had', () => {
+  it('estimate the remaining time from step estimates minus elapsed time', () => {
     const steps = samplePlan.steps.map((step) => ({ ...step, estimatedMinutes: 5 }));
     const begun: Event = { type: 'step.started', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1' };
     const view = viewAfter(started, { type: 'plan.proposed', plan: { ...samplePlan, steps } }, begun);

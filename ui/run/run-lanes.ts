@@ -2,6 +2,7 @@ import { explainStall } from '../../core/boots/explain-stall.ts';
 import type { FaultView } from '../../core/fault.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import { type Millis, millis, minutes } from '../../core/values/millis.ts';
+import { plural } from '../../core/values/plural.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { type MachineState, machineStates, stateOf } from './machine-state.ts';
 import { onceForEach } from './once-for-each.ts';
@@ -15,31 +16,31 @@ import {
   type StrangerView,
 } from './run-view.ts';
 
-/** One of the places in which a run is at work, and how it stands there. */
+/** One row of the run page: a machine, the rack-wide steps or the boot server. */
 export interface Lane {
-  /** Of the machine; of the rack for what concerns all of it; of the network interface on which boots are answered. */
+  /** The name of the machine, of the rack for rack-wide steps, or of the boot server's interface. */
   readonly name: string;
   readonly machine?: string;
-  /** MAC address of a machine that the rack file does not have. */
+  /** MAC address of a machine that is not in the rack file. */
   readonly stranger?: string;
   readonly state: MachineState;
-  /** How many of its steps are done; absent where it has none. */
+  /** Step progress. Absent if the lane has no steps. */
   readonly done?: { readonly count: number; readonly of: number };
-  /** The step that it is at, else the state that it is in. */
+  /** The current step, or else the state. */
   readonly does: string;
-  /** The step, while somebody waits for it. */
+  /** The current step, while it is waiting or running. */
   readonly active?: StepView;
-  /** An estimate of what its steps still take. */
+  /** Estimated remaining time. */
   readonly left?: Millis;
   readonly why: string;
-  /** Of the step, when it has failed. */
+  /** The fault of the failed step. */
   readonly fault?: FaultView;
 }
 
 /**
- * A lane for each machine that has steps, or for all while there is no plan, for what concerns them all, for whoever was seen and
- * is not in the rack file, and for who answers boots. What has failed comes first, then what is under way, and last what is done;
- * else in the order of the rack file. `now` is in milliseconds since 1970.
+ * Builds the lanes: one per machine with steps (or per machine before there is a plan), one for rack-wide steps, one
+ * per unknown machine and one for the boot server. Failed lanes come first, then active ones, and finished ones last;
+ * ties keep rack file order. `now` is Unix time in milliseconds.
  */
 export function lanesOf(view: RunView, now: Millis): readonly Lane[] {
   const stepsOf = Map.groupBy(view.steps, ({ machine }) => machine);
@@ -113,11 +114,11 @@ function leftOf(step: StepView, estimate: Millis, now: Millis): number {
   return Math.max(0, estimate - (now - (beginningOf(step) ?? now)));
 }
 
-/** What is done on a machine says more than that nobody has seen it. */
+/** A machine with an active step is shown as working even if it has not been seen. */
 const stateWith = ({ active }: Lane, state: MachineState): MachineState =>
   active !== undefined && state === machineStates['not seen'] ? machineStates.working : state;
 
-/** Until it has steps, how far its firmware has come is its progress, and why it does not go on. */
+/** The lane of a machine without steps shows its boot progress, or why the boot has stalled. */
 function laneOfMachine(machine: MachineView, view: RunView, now: Millis): Lane {
   const { name, boot, address = '' } = machine;
   const state = stateOf(machine, { steps: [], plan: view.plan });
@@ -149,14 +150,14 @@ function laneOfBoots({ listening, transfer, drops, outcome }: RunView): readonly
   const dropped = drops.values().reduce((sum, number) => sum + number, 0);
   const last =
     transfer === undefined
-      ? 'nobody has fetched anything yet'
-      : `last ${transfer.file} to ${transfer.address}, ${renderBytes(transfer.bytes)}${transfer.complete ? '' : ' (broken off)'}`;
+      ? 'no files served yet'
+      : `last ${transfer.file} to ${transfer.address}, ${renderBytes(transfer.bytes)}${transfer.complete ? '' : ' (aborted)'}`;
   return [
     {
       name: listening.interface,
       state: machineStates.running,
-      does: 'answers boots',
-      why: `at ${listening.address}; ${dropped === 0 ? last : `${last}; ${dropped} packets dropped`}`,
+      does: 'serving boots',
+      why: `at ${listening.address}; ${dropped === 0 ? last : `${last}; ${plural(dropped, 'packet')} dropped`}`,
     },
   ];
 }

@@ -7,7 +7,7 @@ import type { Millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { onceForEach } from './once-for-each.ts';
 
-/** What the events of a run come to: everything that a face draws from, and nothing that a face decides. */
+/** The state derived from a run's events. Renderers draw from it and add nothing to it. */
 export interface RunView {
   readonly command: string;
   readonly rack: string;
@@ -15,30 +15,30 @@ export interface RunView {
   readonly listening?: { readonly interface: string; readonly address: string; readonly services: readonly string[] };
   /** In the order of the rack file. */
   readonly machines: readonly MachineView[];
-  /** Machines that asked to boot and are not in the rack file. */
+  /** Machines that requested a boot and are not in the rack file. */
   readonly strangers: readonly StrangerView[];
-  /** How each machine booted last. */
+  /** The last boot of each machine. */
   readonly boots: BootTimelines;
-  /** The last file that somebody fetched. */
+  /** The last boot file transfer. */
   readonly transfer?: TransferView;
   /** How many packets were dropped, by reason. */
   readonly drops: ReadonlyMap<string, number>;
-  /** Checks that have failed, also those that somebody overrides. */
+  /** Failed checks, including overridden ones. */
   readonly failedChecks: readonly FailedCheck[];
   /** In the order of the plan. */
   readonly steps: readonly StepView[];
   readonly plan?: PlanView;
   /** Digest of the plan that was approved. */
   readonly approved?: string;
-  /** Why nothing new is begun. */
+  /** The reason that the run is paused. */
   readonly paused?: string;
-  /** The steps that were on their way when the operator asked to leave. */
+  /** The steps that were in progress when the run was interrupted. */
   readonly interrupted?: readonly string[];
   readonly outcome?: OutcomeView;
 }
 
 export interface FailedCheck extends CheckResult {
-  /** No reason goes on against it. */
+  /** The check cannot be overridden. */
   readonly isFinal?: true;
 }
 
@@ -46,7 +46,7 @@ export interface MachineView {
   readonly name: string;
   readonly role: string;
   readonly address?: string;
-  /** Talos' word for what it does, or `booting` while its firmware is at work. */
+  /** The Talos stage, or `booting` while the firmware runs. */
   readonly stage?: string;
   readonly boot?: { readonly mac: MacAddress; readonly firmware: string; readonly decision: string };
 }
@@ -56,7 +56,7 @@ export interface StrangerView {
   readonly address?: string;
   readonly firmware?: string;
   readonly reason: string;
-  /** It was looked for, and is welcome. */
+  /** The machine was found by discovery and is not held. */
   readonly isFound?: true;
 }
 
@@ -75,11 +75,11 @@ export interface StepView {
   readonly title: string;
   readonly machine?: string;
   readonly status: StepStatus;
-  /** When it was first looked at. */
+  /** Time of the step's first event. */
   readonly since?: string;
-  /** What it waits for, or why it was held. */
+  /** What the step is waiting for, or why it was held. */
   readonly reason?: string;
-  /** When it is given up, in milliseconds since 1970; absent where its time does not run out. */
+  /** When the step times out, as Unix time in milliseconds. Absent if it has no timeout. */
   readonly deadline?: Millis;
   readonly fault?: FaultView;
 }
@@ -102,10 +102,10 @@ export const emptyView: RunView = {
   steps: [],
 };
 
-/** When a step was first looked at, in milliseconds since 1970. */
+/** Returns the time of a step's first event, as Unix time in milliseconds. */
 export const beginningOf = onceForEach(({ since }: StepView) =>
   since === undefined ? undefined : parseTimestamp(since),
 );
 
-/** A step that somebody is waiting for right now. */
+/** Whether the step is waiting or running. */
 export const isActive = (step: StepView): boolean => step.status === 'waiting' || step.status === 'running';

@@ -1,3 +1,3 @@
-/** `rackwright node add rack.yaml --yes` is `node add`. */
+/** Extracts the subcommand: `rackwright node add rack.yaml --yes` gives `node add`. */
 export const verbOf = (command: string): string =>
   /^rackwright ((?:[a-z][a-z0-9-]*(?: |$))*)/.exec(command)?.[1]?.trimEnd() ?? command;

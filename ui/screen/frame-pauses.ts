@@ -5,8 +5,8 @@ const shortest = millis(100);
 const longest = seconds(2);
 
 /**
- * How long the screen of a run rests after a frame that took so long. Drawing blocks the process that answers boots, for long on a serial
- * line. For keys it may take a tenth of the time; for news a hundredth.
+ * Returns the pauses after a frame of this duration. Drawing blocks the process that serves boots, for a long time on a
+ * serial line, so it is limited to 10% of the time for keys and 1% for updates.
  */
 export function framePauses(took: Millis): { readonly beforeKey: Millis; readonly beforeNews: Millis } {
   const times = (factor: number) => millis(Math.min(longest, Math.max(shortest, factor * took)));

@@ -4,11 +4,11 @@ import { identifyKeys } from './identify-keys.ts';
 
 const keyWith = (flags: Partial<Key>) => flags as Key;
 
-it('takes an Esc that comes together with the next key for an Esc, so that it takes a command line back', () => {
+it('recognizes an Esc that arrives together with the next key', () => {
   expect(identifyKeys('l', keyWith({ meta: true }))).toEqual([{ name: 'escape' }, { text: 'l' }]);
   expect(identifyKeys('\r', keyWith({ meta: true, return: true }))).toEqual([{ name: 'escape' }]);
 });
 
-it('finds Enter and Ctrl-C among keys that a slow line brings at once', () => {
+it('recognizes Enter and Ctrl-C in a burst of input', () => {
   expect(identifyKeys('j\r\u0003', keyWith({}))).toEqual([{ text: 'j' }, { name: 'enter' }, { name: 'interrupt' }]);
 });

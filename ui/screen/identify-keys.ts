@@ -11,7 +11,7 @@ const names = {
   return: 'enter',
   escape: 'escape',
   backspace: 'backspace',
-  // What many terminals send for the key that is named backspace.
+  // Many terminals send Delete for the Backspace key.
   delete: 'backspace',
 } as const satisfies Partial<Record<keyof Key, KeyName>>;
 
@@ -21,7 +21,7 @@ const inBursts = new Map<string, KeyName>([
   ['\u0003', 'interrupt'],
 ]);
 
-/** The keys as pages know them; none for one that they have no use for. A slow line brings several at once. */
+/** Converts Ink input to key presses and drops unused keys. A slow connection delivers several keys at once. */
 export function identifyKeys(input: string, key: Key): readonly KeyPress[] {
   if (key.ctrl) return input === 'c' ? [{ name: 'interrupt' }] : [];
   const [name] = Object.entries(names).filter(([flag]) => key[flag as keyof typeof names]);
@@ -31,6 +31,7 @@ export function identifyKeys(input: string, key: Key): readonly KeyPress[] {
     const named = inBursts.get(text);
     return named === undefined ? { text } : { name: named };
   });
-  // Esc and the key behind it look like Alt when they come together. A lost Esc would leave a command line open for the next Enter.
+  // Esc followed immediately by a key looks like Alt. Dropping the Esc would leave a proposed command open for the next
+  // Enter.
   return key.meta ? [{ name: 'escape' }, ...typed] : typed;
 }

@@ -2,8 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 import type { InputStream } from '../renderers/ask-line.ts';
 
 /**
- * Node stops reading a terminal one turn of its event loop after it was told to, and not while somebody who listened has only just
- * left: until then it would take letters from whoever is to have them next, and he would hear none.
+ * Stops reading the terminal so that another reader can take over. Node stops one event loop turn after `pause`, and
+ * not at all if a listener has only just been removed. Until then it would consume the next reader's input.
  */
 export async function letGo(input: InputStream): Promise<void> {
   await setImmediate();

@@ -5,7 +5,7 @@ import { FakeTerminal } from '../testing/fake-terminal.ts';
 import { openScreen } from './open-screen.tsx';
 import { TerminalOutput } from './terminal-output.ts';
 
-it('cuts the rows that it has when the terminal gets narrower, before anybody has made new ones', async () => {
+it('truncates the current rows when the terminal shrinks, before the next frame', async () => {
   const terminal = new FakeTerminal({ columns: 40 });
   const wishes = { input: new PassThrough(), hasColour: true, onKey: undefined, isAlone: false };
   const screen = openScreen(new TerminalOutput(terminal, openSink(terminal), {}), wishes);

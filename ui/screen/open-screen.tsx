@@ -8,27 +8,27 @@ import type { Row, Segment } from './screen-row.ts';
 import type { TerminalOutput } from './terminal-output.ts';
 
 export interface LiveScreen {
-  /** Adds the lines above the live part and draws the rows in its place; resolves when both were written. */
+  /** Appends the lines above the live area and redraws the rows in place. Resolves when both are written. */
   paint(rows: readonly Row[], lines?: readonly Segment[]): Promise<void>;
-  /** Takes the live part off the terminal and ends. What was finished stays. */
+  /** Erases the live area and closes. Finished lines stay. */
   clear(): Promise<void>;
-  /** Ends; the last live part stays where it is. */
+  /** Closes and leaves the last frame on the terminal. */
   close(): Promise<void>;
 }
 
 interface ScreenOptions {
   readonly input: InputStream;
   readonly hasColour: boolean;
-  /** Without it Ink never touches the input: Ctrl-C stays a signal. */
+  /** If absent, Ink does not read input and Ctrl-C remains a signal. */
   readonly onKey: ((key: KeyPress) => void) | undefined;
   /**
-   * On a screen of its own, which leaves what stood on the terminal as it was; nothing is finished there. Else on the normal one, so
-   * that the history can be scrolled and a serial console can show it.
+   * Use the alternate screen, which restores the terminal on exit and has no finished lines. Otherwise the normal
+   * screen is used, which keeps scrollback and works on a serial console.
    */
   readonly isAlone: boolean;
 }
 
-/** Ink on this terminal. It draws only what has changed, and as often as it is told to; signals are not for it to take. */
+/** Mounts Ink on the terminal. It redraws only what changed, only when `paint` is called, and handles no signals. */
 export function openScreen(terminal: TerminalOutput, { input, hasColour, onKey, isAlone }: ScreenOptions): LiveScreen {
   const history = createRef<History>();
   let ink: Instance | undefined;
@@ -40,7 +40,7 @@ export function openScreen(terminal: TerminalOutput, { input, hasColour, onKey, 
     patchConsole: false,
     interactive: true,
     incrementalRendering: true,
-    // Whoever calls paint sets the pace.
+    // The caller of `paint` controls the frame rate.
     maxFps: 1000,
     alternateScreen: isAlone,
   };

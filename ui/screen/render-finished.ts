@@ -8,8 +8,8 @@ import { renderTimeOfDay } from '../text/timestamp.ts';
 import type { Segment } from './screen-row.ts';
 
 /**
- * The lines, no wider than `width`, that an event leaves in the history of the terminal; none for what the live part
- * of the screen shows. `before` is the view without the event.
+ * Returns the lines, wrapped to `width`, that an event adds to the scrollback. Returns none for events that the live
+ * area shows. `before` is the view before the event.
  */
 export function renderFinished(
   event: StampedEvent,
@@ -20,7 +20,7 @@ export function renderFinished(
   if (told === undefined || told.isPassing) return [];
   const head = `${renderTimeOfDay(event.at)} ${told.word.padEnd(9)}`;
   const lines = told.lines.map((line) => printable(line, look));
-  // A plan is laid out already, and its columns mean something.
+  // A plan is already laid out, and its indentation is meaningful.
   const laidOut =
     event.type === 'plan.proposed' ? lines : lines.flatMap((line) => wrapText(line, width, ' '.repeat(head.length)));
   return laidOut.map((line, index) => ({

@@ -1,6 +1,6 @@
 import type { Tone } from '../run/machine-state.ts';
 
-/** What begins and what ends each tone (ECMA-48, 8.3.117). */
+/** The SGR codes that start and end each tone (ECMA-48, 8.3.117). */
 const renditions: Readonly<Record<Tone, readonly [number, number]>> = {
   good: [32, 39],
   bad: [31, 39],
@@ -9,7 +9,7 @@ const renditions: Readonly<Record<Tone, readonly [number, number]>> = {
   loud: [1, 22],
 };
 
-/** The text with the escape sequences of its tone around it. */
+/** Wraps the text in its tone's escape sequences. */
 export function renderTone(text: string, tone: Tone | undefined): string {
   if (tone === undefined) return text;
   const [begin, end] = renditions[tone];

@@ -5,17 +5,17 @@ import type { ScreenSize } from './terminal-output.ts';
 
 export interface RowLinesProps {
   readonly rows: readonly Row[];
-  /** Asked for its width at each drawing. */
+  /** Its width is read on every render. */
   readonly terminal: ScreenSize;
   readonly hasColour: boolean;
 }
 
 /**
- * Rows, a line each; what does not fit is cut. Ink lays out a blank for each, which becomes the row as it is written: to measure text with
- * a glyph in it, twice, is half of what a frame costs Ink.
+ * Renders one truncated line per row. Ink lays out a placeholder that is replaced by the row on output, because
+ * measuring non-ASCII text twice would be half of Ink's cost per frame.
  */
 export function RowLines({ rows, terminal, hasColour }: RowLinesProps) {
-  // After a resize Ink draws the rows that it has, before it gets those for the new width.
+  // After a resize, Ink redraws the old rows before it receives those for the new width.
   const lineOf = (row: Row) =>
     cutRow(joinSegments(row), terminal.columns, { isUtf8: false })
       .map(({ text, tone }) => renderTone(text, hasColour ? tone : undefined))

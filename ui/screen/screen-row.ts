@@ -1,16 +1,16 @@
 import type { Tone } from '../run/machine-state.ts';
 import { cutText, lengthOf } from '../text/fit-text.ts';
 
-/** A piece of a row that is drawn in one way. */
+/** A part of a row with one style. */
 export interface Segment {
   readonly text: string;
   readonly tone?: Tone;
 }
 
-/** One row of the live screen, not wider than the screen. */
+/** One row of the live area, no wider than the screen. */
 export type Row = readonly Segment[];
 
-/** The segments up to the width; where something is missing, the row says so. */
+/** Truncates a row to the width, with an ellipsis. */
 export function cutRow(row: Row, width: number, look: { readonly isUtf8: boolean }): Row {
   const cut: Segment[] = [];
   let room = width;
@@ -23,7 +23,7 @@ export function cutRow(row: Row, width: number, look: { readonly isUtf8: boolean
   return cut;
 }
 
-/** The same row in as few segments as it can be drawn in: each costs as much as its text. */
+/** Merges adjacent segments of the same tone, because each segment adds rendering cost. */
 export function joinSegments(row: Row): Row {
   const joined: Segment[] = [];
   for (const segment of row) {

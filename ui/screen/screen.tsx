@@ -4,18 +4,18 @@ import type { KeyPress } from '../pages/keys/key-press.ts';
 import { identifyKeys } from './identify-keys.ts';
 import { RowLines, type RowLinesProps } from './row-lines.tsx';
 
-/** The terminal above the live rows: what is written there stays, and is neither laid out nor kept by Ink. */
+/** The scrollback above the live rows. Ink neither lays out nor retains what is written there. */
 export interface History {
   write(text: string): void;
 }
 
 interface ScreenProps extends RowLinesProps {
   readonly history: Ref<History>;
-  /** Without it nothing is read. */
+  /** If absent, no input is read. */
   readonly onKey: ((key: KeyPress) => void) | undefined;
 }
 
-/** The live rows. It draws what it is given and keeps no state. */
+/** The stateless component that draws the live rows. */
 export function Screen({ history, onKey, ...live }: ScreenProps) {
   const { write } = useStdout();
   useImperativeHandle(history, () => ({ write }), [write]);

@@ -11,8 +11,8 @@ export interface ScreenSize {
 const usualSize: ScreenSize = { columns: 80, rows: 24 };
 
 /**
- * The terminal as Ink gets it. It always knows its size: a serial line says 0×0, and Ink would then start programs to
- * find out, before every frame. It never errs: a terminal that was hung up takes what is written and forgets it.
+ * The output stream given to Ink. It always reports a size: a serial line reports 0×0, and Ink would then spawn
+ * programs to find the size before every frame. It never fails: after a hangup, writes are discarded.
  */
 export class TerminalOutput extends Writable {
   readonly isTTY = true;
@@ -39,8 +39,8 @@ export class TerminalOutput extends Writable {
   }
 
   /**
-   * How long a line of this speed needs for what was written since the last call. The system takes some seconds of it at once, so that
-   * the time of a write does not tell; and once it is full, a write holds up the whole process.
+   * Returns the transmission time of the output since the last call. The kernel buffers several seconds of output, so
+   * write duration does not reveal it, and a full buffer blocks the whole process.
    */
   takeLineTime({ bytesPerSecond = Number.POSITIVE_INFINITY }: { readonly bytesPerSecond?: number }): Millis {
     const bytes = this.#untimedBytes;

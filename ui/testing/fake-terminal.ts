@@ -1,16 +1,16 @@
 import { Writable } from 'node:stream';
 
 /**
- * A terminal that keeps what a person would see: it moves its cursor and erases as the escape sequences say. One that
- * it does not know is an error, because a screen nobody can read back proves nothing.
+ * A terminal emulator for tests that applies cursor and erase sequences. An unknown sequence throws, because the
+ * resulting screen could not be trusted.
  */
 export class FakeTerminal extends Writable {
   readonly isTTY = true;
   readonly columns: number;
   readonly rows: number;
-  /** Everything as it was written. */
+  /** All output, unprocessed. */
   raw = '';
-  /** The widest that a line ever was, wrapped or not. */
+  /** The maximum line width seen, ignoring wrapping. */
   widest = 0;
   readonly #lines: string[] = [''];
   readonly #watchers: { readonly pattern: RegExp; readonly seen: () => void }[] = [];
@@ -23,7 +23,7 @@ export class FakeTerminal extends Writable {
     this.rows = rows;
   }
 
-  /** What is on the terminal and in its history, without the blank lines at the end. */
+  /** The screen and scrollback, without trailing blank lines. */
   get text(): string {
     return this.#lines
       .map((line) => line.trimEnd())
@@ -31,7 +31,7 @@ export class FakeTerminal extends Writable {
       .trimEnd();
   }
 
-  /** Resolves as soon as the terminal shows something like this. */
+  /** Resolves as soon as the text matches the pattern. */
   async shows(pattern: RegExp): Promise<void> {
     if (pattern.test(this.text)) return;
     const { promise, resolve } = Promise.withResolvers<undefined>();
@@ -96,7 +96,7 @@ export class FakeTerminal extends Writable {
       case 'm':
         break;
       default:
-        throw new Error(`the fake terminal does not know ${JSON.stringify(sequence)}`);
+        throw new Error(`the fake terminal does not support ${JSON.stringify(sequence)}`);
     }
   }
 }

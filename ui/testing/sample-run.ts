@@ -5,13 +5,13 @@ import { macOfBytes } from '../../core/values/mac-address.ts';
 import { foldView } from '../run/fold-view.ts';
 import { emptyView, type RunView } from '../run/run-view.ts';
 
-/** The event as seen this many seconds after 10:00. */
+/** Timestamps the event this many seconds after 10:00. */
 export function stamp(event: Event, secondsLater = 0): StampedEvent {
   const clock = [Math.floor(secondsLater / 60), secondsLater % 60].map((part) => String(part).padStart(2, '0'));
   return { at: `2026-09-11T10:${clock.join(':')}.250Z`, ...event };
 }
 
-/** The view after these events, a second apart. */
+/** Returns the view after these events, one second apart. */
 export const viewAfter = (...events: Event[]): RunView =>
   events.reduce<RunView>((view, event, index) => foldView(view, stamp(event, index)), emptyView);
 
@@ -35,7 +35,7 @@ const plannedMachine = (name: string, role: string, last: number): PlannedMachin
 
 const [control, worker] = [plannedMachine('cp-1', 'controlplane', 1), plannedMachine('node-1', 'worker', 2)];
 
-/** Two machines; the worker's disk carries an old system. */
+/** A plan for two machines. The worker's disk has existing data. */
 export const samplePlan: PlanView = {
   rack: 'rack-7',
   digest: '3f9c2a10b7d84e6f3f9c2a10b7d84e6f3f9c2a10b7d84e6f3f9c2a10b7d84e6f',
@@ -76,7 +76,7 @@ export const started: Event = {
   ],
 };
 
-/** A run up to the middle of its installs. */
+/** A run that is partway through its installs. */
 export const sampleRun: readonly Event[] = [
   started,
   {

@@ -5,7 +5,7 @@ import { cutText, fitText, lengthOf, wrapText } from './fit-text.ts';
 const look = fc.record({ isUtf8: fc.boolean() });
 
 describe('fitText', () => {
-  it('is exactly as wide as asked for', () => {
+  it('returns exactly the requested width', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.nat(40), look, (text, width, how) => {
         expect(lengthOf(fitText(text, width, how))).toBe(width);
@@ -23,7 +23,7 @@ describe('fitText', () => {
     expect(wrapText('浪潮服务器', 5)).toEqual(['浪潮', '服务', '器']);
   });
 
-  it('shows that something is missing', () => {
+  it('marks truncation with an ellipsis', () => {
     expect(fitText('controlplane', 8, { isUtf8: true })).toBe('control…');
     expect(fitText('controlplane', 8, { isUtf8: false })).toBe('contr...');
     expect(cutText('worker', 8, { isUtf8: true })).toBe('worker');
@@ -35,11 +35,11 @@ describe('wrapText', () => {
     expect(wrapText('gpt, ext4 on sda2, lvm2-pv', 12, '  ')).toEqual(['  gpt, ext4', '  on sda2,', '  lvm2-pv']);
   });
 
-  it('breaks a word only where it has no room on a line of its own', () => {
+  it('breaks a word only if it is longer than a line', () => {
     expect(wrapText('serial S64FNX0R900001', 8)).toEqual(['serial', 'S64FNX0R', '900001']);
   });
 
-  it('loses nothing and is never wider than asked for', () => {
+  it('keeps all text within the width', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.integer({ min: 4, max: 60 }), (text, width) => {
         const lines = wrapText(text, width, '  ');

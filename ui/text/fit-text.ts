@@ -1,10 +1,10 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
-/** Columns of one code point (Unicode annex 11): an accent has none of its own. */
+/** Returns the width of a code point (Unicode annex 11). A combining mark has none. */
 const widthOf = (character: string): number =>
   /\p{Mn}/u.test(character) ? 0 : eastAsianWidth(character.codePointAt(0) ?? 0);
 
-/** How many columns of a terminal a text takes. */
+/** Returns the width of a text in terminal columns. */
 export function lengthOf(text: string): number {
   if (isAscii(text)) return text.length;
   let length = 0;
@@ -12,10 +12,10 @@ export function lengthOf(text: string): number {
   return length;
 }
 
-/** Nearly every text is, and a frame measures ten thousand. */
+/** A fast path: nearly all text is ASCII, and a frame measures ten thousand strings. */
 export const isAscii = (text: string): boolean => !/[^ -~]/.test(text);
 
-/** As much of its beginning as has room, and never half of a character. */
+/** Returns the longest prefix that fits, without splitting a character. */
 function headOf(text: string, width: number): string {
   let [end, left] = [0, width];
   for (const character of text) {
@@ -26,20 +26,20 @@ function headOf(text: string, width: number): string {
   return text.slice(0, end);
 }
 
-/** The text cut to the width, with an ellipsis where something is missing. */
+/** Truncates the text to the width, with an ellipsis. */
 export function cutText(text: string, width: number, { isUtf8 }: { readonly isUtf8: boolean }): string {
   if (lengthOf(text) <= width) return text;
   const ellipsis = isUtf8 ? '…' : '...';
   return headOf(headOf(text, width - ellipsis.length) + ellipsis, width);
 }
 
-/** The text as a cell of a table: exactly this wide, cut or padded. */
+/** Truncates or pads the text to exactly this width. */
 export function fitText(text: string, width: number, look: { readonly isUtf8: boolean }): string {
   const cut = cutText(text, width, look);
   return cut + ' '.repeat(Math.max(0, width - lengthOf(cut)));
 }
 
-/** Lines no wider than `width`, broken at spaces, else in the middle of a word that has no room on a line. */
+/** Wraps text to `width` at spaces. A word longer than a line is broken. */
 export function wrapText(text: string, width: number, indent = ''): string[] {
   const room = Math.max(1, width - indent.length);
   const lines: string[] = [];
@@ -53,7 +53,7 @@ export function wrapText(text: string, width: number, indent = ''): string[] {
     if (line !== '') lines.push(line);
     line = word;
     while (lengthOf(line) > room) {
-      // A wide character goes on a line of one column all the same.
+      // Emit a wide character even if the line has only one column.
       const head = headOf(line, room) || headOf(line, 2);
       lines.push(head);
       line = line.slice(head.length);

@@ -1,4 +1,4 @@
-/** How a terminal wants to be written to. */
+/** A terminal's capabilities. */
 export interface Look {
   readonly isUtf8: boolean;
   readonly hasColour: boolean;

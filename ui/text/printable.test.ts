@@ -7,7 +7,7 @@ describe('printable', () => {
     expect(printable('Größe 480 GB → ok', { isUtf8: true })).toBe('Größe 480 GB → ok');
   });
 
-  it('gives one line that no terminal obeys, whatever comes in', () => {
+  it('returns one line without control characters for any input', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(printable(text, { isUtf8: true })).toMatch(/^[^\p{Cc}\p{Cs}\n]*$/u);
@@ -15,7 +15,7 @@ describe('printable', () => {
     );
   });
 
-  it('gives ASCII where nothing else can be shown, whatever comes in', () => {
+  it('returns ASCII for any input without UTF-8', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(printable(text, { isUtf8: false })).toMatch(/^[ -~]*$/);
@@ -23,11 +23,11 @@ describe('printable', () => {
     );
   });
 
-  it('leaves out what would make a sign wider than it is counted', () => {
+  it('removes the variation selector that widens a symbol', () => {
     expect(printable('\u{2764}\u{fe0f}', { isUtf8: true })).toBe('\u{2764}');
   });
 
-  it('spells the signs of our own sentences in ASCII', () => {
+  it('transliterates the punctuation of Rackwright messages to ASCII', () => {
     expect(printable('a → b… “c”', { isUtf8: false })).toBe('a -> b... "c"');
   });
 });

@@ -1,6 +1,6 @@
 import { isAscii } from './fit-text.ts';
 
-/** ASCII for the characters that our own sentences use; every other one is shown as a question mark. */
+/** ASCII replacements for the characters in Rackwright's own messages. All others become a question mark. */
 const asciiOf: Readonly<Record<string, string>> = {
   '…': '...',
   '→': '->',
@@ -17,15 +17,15 @@ const asciiOf: Readonly<Record<string, string>> = {
 };
 
 /**
- * One line that is safe to write to a terminal. Disk models, DHCP options and server messages come from strangers:
- * escape sequences and line breaks in them, and marks that turn the reading direction, are shown as a question mark.
+ * Makes text safe to print as one terminal line. Disk models, DHCP options and server messages are untrusted, so line
+ * breaks become spaces, and control characters and bidirectional marks become question marks.
  */
 export function printable(text: string, { isUtf8 }: { readonly isUtf8: boolean }): string {
   if (isAscii(text)) return text;
   const safe = text
     .replaceAll(/\s/gu, ' ')
     .replaceAll(/[\p{Cc}\p{Cs}\p{Co}\p{Cn}\u{200b}-\u{200f}\u{202a}-\u{202e}\u{2060}-\u{206f}\u{feff}]/gu, '?')
-    // It makes a wide picture of a narrow sign, on some terminals.
+    // This variation selector turns a narrow symbol into a wide emoji on some terminals.
     .replaceAll('\u{fe0f}', '');
   if (isUtf8) return safe;
   return safe.replaceAll(/[^ -~]/gu, (character) => asciiOf[character] ?? '?');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { renderTable } from './render-table.ts';
 
 describe('renderTable', () => {
-  it('makes columns as wide as their widest cell and ends no line in spaces', () => {
+  it('sizes columns to their widest cell, without trailing spaces', () => {
     expect(
       renderTable(
         ['NAME', 'ROLE'],
@@ -15,7 +15,7 @@ describe('renderTable', () => {
     ).toEqual(['NAME     ROLE', 'node-1   controlplane', 'n']);
   });
 
-  it('lets no cell write to the terminal', () => {
+  it('replaces control characters in cells', () => {
     expect(renderTable(['MODEL'], [['a\u001b[2Jb\nc']], { isUtf8: true })).toEqual(['MODEL', 'a?[2Jb c']);
   });
 });

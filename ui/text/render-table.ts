@@ -5,8 +5,8 @@ import { printable } from './printable.ts';
 const gap = '   ';
 
 /**
- * A table as kubectl draws it: one line a row, columns as wide as their widest cell, nothing cut, no line ends in
- * spaces. Cells come from strangers, too, and are made safe to write to a terminal.
+ * Renders a kubectl-style table: one line per row, no truncation and no trailing spaces. Cells may be untrusted and are
+ * sanitized.
  */
 export function renderTable(
   head: readonly string[],

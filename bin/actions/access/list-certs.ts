@@ -26,7 +26,7 @@ export const listCerts = (rackPath: string, flags: CertsFlags, world: World): Pr
     const secrets = secretsAt({ stateDirectory, identityPath: identityPathOf(env) }, world);
     const job = { secrets, accessFiles, warnDays: flags.warnDays };
     const report = await checkCertificates(job, world);
-    // Nothing to list is not the same as nothing to fear.
+    // An empty report does not mean that the certificates are valid.
     if (report.certificates.length + report.problems.length === 0)
       throw noSecrets({ rack: name, path: job.secrets.path });
     await tell(report, flags.output, world);
@@ -49,9 +49,9 @@ async function tell(report: CertificateReport, output: ListOutput, world: World)
     columns: [
       { head: 'CERTIFICATE', cell: ({ name }) => name },
       { head: 'SUBJECT', cell: ({ subject }) => subject, isWide: true },
-      { head: 'GOOD UNTIL', cell: ({ notAfter }) => notAfter.slice(0, 10) },
-      { head: 'DAYS', cell: ({ daysLeft }) => String(daysLeft) },
-      { head: 'VERDICT', cell: ({ verdict }) => verdict },
+      { head: 'EXPIRES', cell: ({ notAfter }) => notAfter.slice(0, 10) },
+      { head: 'DAYS LEFT', cell: ({ daysLeft }) => String(daysLeft) },
+      { head: 'STATUS', cell: ({ verdict }) => verdict },
     ],
   };
   await printListing(listing, output, world);

@@ -23,7 +23,7 @@ export interface AccessFlags {
   readonly role?: readonly TalosRole[];
 }
 
-/** New keys for a person, in the file that is wanted. */
+/** Issues a new client certificate and writes it to the requested talosconfig or kubeconfig. */
 export const mintAccess = (
   what: 'talosconfig' | 'kubeconfig',
   rackPath: string,

@@ -12,10 +12,10 @@ export interface SecretsFlags {
   readonly state?: string;
 }
 
-/** Between a file of keys in clear and the sealed ones of a rack. */
+/** Copies cluster secrets between a plaintext file and the rack's encrypted store. */
 type MoveSecrets = (rackPath: string, secretsFile: string, flags: SecretsFlags, world: World) => Promise<ExitCode>;
 
-/** Seals the keys of `secretsFile` as those of the rack. */
+/** Encrypts the secrets in `secretsFile` and stores them as the rack's cluster secrets. */
 export const sealSecrets: MoveSecrets = (rackPath, secretsFile, flags, world) =>
   answer(world, async () => {
     const place = await readRackPlace(rackPath, flags, world);
@@ -29,7 +29,7 @@ export const sealSecrets: MoveSecrets = (rackPath, secretsFile, flags, world) =>
     return 0;
   });
 
-/** Writes the keys of the rack to `secretsFile`, in clear. */
+/** Writes the rack's cluster secrets to `secretsFile` in plaintext. */
 export const unsealSecrets: MoveSecrets = (rackPath, secretsFile, flags, world) =>
   answer(world, async () => {
     const place = await readRackPlace(rackPath, flags, world);

@@ -9,12 +9,12 @@ import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
 import type { World } from '../../session/world.ts';
 import { statusJob } from '../inspect/status.ts';
 
-/** All machines are asked for their whole config. */
+/** Interval between drift checks, which read the full machine config of every machine. */
 const compareEvery: Millis = minutes(60);
-/** Somebody who has finished one command mostly has another. */
+/** How long the rack must be idle before the agent resumes: one command is often followed by another. */
 const quietFor: Millis = seconds(10);
 
-/** Looks after a cluster until it is told to leave; steps aside whenever another command works on the rack, and comes back. */
+/** Runs the agent until it is interrupted. It yields the rack lock to any other command and resumes afterwards. */
 export async function agent(path: string, flags: RackFlags, { world, typed }: Cli): Promise<ExitCode> {
   const leaving = new AbortController();
   const forget = world.onInterrupt(() => leaving.abort());
@@ -46,7 +46,7 @@ async function waitUntilIdle(stateDirectory: string, world: World, signal: Abort
   }
 }
 
-/** What `status` says, with what `diff` said within the last hour. The rack file is read again each time. */
+/** Returns a poll function that reports `status` plus the last hourly `diff`. Each poll rereads the rack file. */
 function looker(path: string, flags: Pick<RackFlags, 'state'>, world: World) {
   let drift: readonly StatusLine[] = [];
   let comparedAt: Millis | undefined;

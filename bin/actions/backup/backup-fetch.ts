@@ -9,12 +9,12 @@ import type { World } from '../../session/world.ts';
 const noBucket = defineFault<{ rack: string }>('bin/no-bucket', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `The rack file of ${rack} names no bucket`,
-  state: () => 'Nothing was fetched.',
-  remedy: () => 'Say which one under backups.bucket; docs/backups.md has an example.',
+  title: ({ rack }) => `No backup bucket is configured for rack ${rack}`,
+  state: () => 'Nothing was downloaded.',
+  remedy: () => 'Set backups.bucket in the rack file. See docs/backups.md for an example.',
 });
 
-/** Brings the newest backup of the bucket to where a restore looks for it; its path goes to standard output. */
+/** Downloads the newest backup from the bucket to the folder that a restore reads, and prints its path to stdout. */
 export const fetchNewest = (rackPath: string, flags: { readonly state?: string }, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const place = await readRackPlace(rackPath, flags, world);

@@ -18,7 +18,7 @@ export interface BackupListFlags {
   readonly output: ListOutput;
 }
 
-/** Every backup of the rack, as it was found when it was read just now; of the bucket's copies only their names are read. */
+/** Lists and verifies every local backup of the rack. Backups in the bucket are listed by name only. */
 export const listBackups = (rackPath: string, flags: BackupListFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const place = await readRackPlace(rackPath, flags, world);
@@ -28,14 +28,14 @@ export const listBackups = (rackPath: string, flags: BackupListFlags, world: Wor
     const copies = flags.from === undefined ? await copiesOf(place, world) : [];
     const faults = backups.flatMap(({ content }) => (content instanceof Fault ? [content] : []));
     if (copies instanceof Fault) faults.push(copies);
-    if (backups.length === 0) world.err.write(`There is no backup of ${of.rack} in ${folder}.\n`);
+    if (backups.length === 0) world.err.write(`No backups of ${of.rack} found in ${folder}.\n`);
     await printListing(listingOf(backups, copies instanceof Fault ? [] : copies), flags.output, world);
     for (const fault of faults)
       for (const line of renderFault(viewOf(fault))) world.err.write(`${printable(line, lookOf(world))}\n`);
     return backups.length > 0 && faults.length === 0 ? 0 : 2;
   });
 
-/** A bucket that does not answer hides nothing of what is here. */
+/** Lists the backups in the bucket. A fault is returned, not thrown, so that local backups are still listed. */
 async function copiesOf(place: RackPlace, world: World) {
   const { spec } = place.rackFile;
   const leaving = new AbortController();
@@ -56,9 +56,9 @@ interface ListedBackup extends Partial<Omit<EtcdBackup, 'path' | 'from'>> {
   readonly path: string;
   /** ISO 8601, in UTC. */
   readonly takenAt: string;
-  /** Absent for one that is in the bucket alone, and was not read. */
+  /** Whether the backup passed verification. Absent for a backup that is only in the bucket and was not read. */
   readonly isWhole?: boolean;
-  /** Where the bucket has it. */
+  /** Location of the backup in the bucket. */
   readonly copy?: string;
   readonly fault?: FaultView;
 }
@@ -91,13 +91,13 @@ function listingOf(
       { head: 'HASH', cell: hashOf },
       { head: 'TOTAL KEYS', cell: ({ totalKeys = '' }) => String(totalKeys), isWide: true },
       { head: 'FILE', cell: ({ path }) => path, isWide: true },
-      { head: 'COPY', cell: ({ copy = '' }) => copy, isWide: true },
+      { head: 'BUCKET COPY', cell: ({ copy = '' }) => copy, isWide: true },
     ],
   };
 }
 
-/** One that does not open may be whole, and sealed to another identity. */
+/** A backup that cannot be decrypted may still be intact: it could be encrypted to another identity. */
 function hashOf({ isWhole, fault }: ListedBackup): string {
-  if (isWhole === true) return 'right';
-  return fault?.code === 'cluster/etcd-snapshot-damaged' ? 'WRONG' : 'not read';
+  if (isWhole === true) return 'valid';
+  return fault?.code === 'cluster/etcd-snapshot-damaged' ? 'MISMATCH' : 'not verified';
 }

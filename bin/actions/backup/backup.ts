@@ -17,7 +17,7 @@ export interface BackupFlags {
   readonly keepDays?: number;
 }
 
-/** Takes a backup; its path goes to standard output, and what is in it to standard error. */
+/** Takes an etcd backup. Prints its path to stdout and a summary of its contents to stderr. */
 export const backUp = (rackPath: string, flags: BackupFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const place = await readRackPlace(rackPath, flags, world);
@@ -46,21 +46,21 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
           keep: keepOf(flags) ?? (flags.to === undefined ? fromFile : {}),
           openBucket: () => rackBucket({ ...place, spec }, world),
           ...{ keepCopies: fromFile, stateDirectory: place.stateDirectory },
-          tell: (what, path) => say(world, what === 'copied' ? `copied to ${path}` : `removed ${path}`),
+          tell: (what, path) => say(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
         },
         world,
       );
       return 0;
     } catch (thrown) {
       if (!leaving.signal.aborted) throw thrown;
-      say(world, 'Interrupted: what has no path above was not written.');
+      say(world, 'Interrupted. Only the files listed above were written.');
       return 130;
     } finally {
       forget();
     }
   });
 
-/** What was said for this one backup, or for a folder that the rack file does not speak of. */
+/** Retention set by flags. It applies to this backup only, or to a folder that the rack file does not cover. */
 const keepOf = ({ keep: count, keepDays: days }: BackupFlags) =>
   count === undefined && days === undefined ? undefined : { count, days };
 
@@ -74,7 +74,7 @@ function describe({ revision, keys, from, ...backup }: EtcdBackup): string {
   const content = `revision ${revision}, keys ${keys}, members ${memberNames(backup.members)}; taken from ${from.entry.name}`;
   return from.isHealthy
     ? content
-    : `${content}, whose etcd is not well: what the cluster wrote last may be missing. Older backups are all kept`;
+    : `${content}, whose etcd member is unhealthy: the latest writes may be missing. No older backups were deleted`;
 }
 
 function say(world: World, line: string): void {

@@ -35,6 +35,6 @@ export const drill = (rackPath: string, flags: DrillFlags, world: World): Promis
 function describe({ backup, takenAt, revision, by, keys, onlyRead }: LastDrill): readonly string[] {
   const what = `${backup}, taken at ${takenAt}`;
   return onlyRead === undefined
-    ? [`${by} has begun with ${what}: revision ${revision}, ${keys} keys`]
-    : [`${what}, was read whole: revision ${revision}`, `No etcd has begun with it: ${onlyRead}.`];
+    ? [`Restore test passed: ${by} started from ${what}: revision ${revision}, ${keys} keys`]
+    : [`Verified ${what}: revision ${revision}`, `The backup was not restored into etcd: ${onlyRead}.`];
 }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import {
   AssetCache,
   type AssetState,
@@ -33,10 +34,9 @@ export interface AssetFlags {
 const certificateMissing = defineFault<{ path: string }>('bin/certificate-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `The certificate ${path} is not there`,
-  state: () => 'Nothing was fetched.',
-  remedy: () =>
-    'Fetch it once from FACTORY/secureboot/signing-cert.pem, look at it, and keep it in git beside the rack file.',
+  title: ({ path }) => `Certificate ${path} not found`,
+  state: () => 'Nothing was downloaded.',
+  remedy: () => 'Download it from FACTORY/secureboot/signing-cert.pem, verify it, and commit it next to the rack file.',
 });
 
 async function placeOf(path: string, flags: AssetFlags, world: World): Promise<RackAssets> {
@@ -73,13 +73,13 @@ async function pull(path: string, flags: AssetFlags, world: World): Promise<Exit
   const { site, schematicText } = await placeOf(path, flags, world);
   const missing = (await listAssets(site, world.files)).filter(({ isCached }) => !isCached);
   if (missing.length === 0) {
-    printLines(world, ['Everything is in the cache.']);
+    printLines(world, ['All boot assets are cached.']);
     return 0;
   }
   printLines(world, [
-    `From ${site.factory} into ${site.cache.directory}:`,
+    `Downloading from ${site.factory} to ${site.cache.directory}:`,
     ...missing.map(
-      ({ asset, locked }) => `  ${asset.key} ${locked === undefined ? '(pinned when it has come)' : '(as pinned)'}`,
+      ({ asset, locked }) => `  ${asset.key} ${locked === undefined ? '(will be pinned after download)' : '(pinned)'}`,
     ),
   ]);
   if (flags.dryRun === true) return 2;
@@ -141,7 +141,7 @@ const whereOf = ({ isCached, locked }: AssetState) => (isCached ? `${locked?.siz
 export const verifyImages = (path: string, flags: AssetFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const { site } = await placeOf(path, flags, world);
-    for (const { key } of await verifyAssets(site, world.files)) printLines(world, [`${key} is as pinned`]);
+    for (const { key } of await verifyAssets(site, world.files)) printLines(world, [`${key} matches its pin`]);
     return 0;
   });
 
@@ -149,10 +149,10 @@ export const exportImages = (path: string, bundle: string, flags: AssetFlags, wo
   answer(world, async () => {
     const { site } = await placeOf(path, flags, world);
     const lock = await readLock(world.files, site.lockPath);
-    // Whoever carries it away has to have all of it.
+    // A bundle must be complete, because the site that imports it cannot download what is missing.
     for (const { asset } of await listAssets(site, world.files)) await site.cache.require(asset.key, lock[asset.key]);
     await exportBundle({ path: resolve(world.workingDirectory, bundle), lock, cache: site.cache }, world);
-    printLines(world, [`${bundle} has ${Object.keys(lock).length} images and their pins`]);
+    printLines(world, [`Exported ${plural(Object.keys(lock).length, 'pinned image')} to ${bundle}`]);
     return 0;
   });
 
@@ -163,6 +163,6 @@ export const importImages = (path: string, bundle: string, flags: AssetFlags, wo
     const lock = await readLock(world.files, lockPath);
     const from = resolve(world.workingDirectory, bundle);
     const brought = await importBundle({ path: from, lock, lockPath, cache }, world);
-    printLines(world, [`${Object.keys(brought).length} images of ${bundle} are in the cache and pinned`]);
+    printLines(world, [`Imported and pinned ${plural(Object.keys(brought).length, 'image')} from ${bundle}`]);
     return 0;
   });

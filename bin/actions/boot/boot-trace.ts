@@ -21,12 +21,12 @@ export interface TraceFlags {
 const noSuchBoot = defineFault<{ wanted: string; known: readonly string[] }>('bin/no-such-boot', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ wanted }) => `${wanted} was not seen to boot`,
+  title: ({ wanted }) => `No boot recorded for ${wanted}`,
   state: () => 'Nothing was started.',
   remedy: ({ known }) =>
     known.length === 0
-      ? 'No machine was seen to boot yet: power one on while rackwright serves boots, or run rackwright doctor boot.'
-      : `Seen were ${known.join(', ')}.`,
+      ? 'No boots have been recorded yet. Power on a machine while the boot server is running, or run rackwright doctor boot.'
+      : `Boots are recorded for: ${known.join(', ')}.`,
 });
 
 export const bootTrace = (
@@ -42,7 +42,7 @@ export const bootTrace = (
     return 0;
   });
 
-/** How each machine booted last, in whichever run that was. */
+/** Reads the most recent boot of each machine from the event log, across all runs. */
 export async function readBoots(stateDirectory: string, { files }: Pick<World, 'files'>): Promise<BootTimelines> {
   const text = (await files.readText(eventLogPath(stateDirectory))) ?? '';
   return parseEvents(text).reduce<BootTimelines>((all, event: StampedEvent) => foldBoot(all, event), new Map());
@@ -76,21 +76,21 @@ async function tell(
         .join(''),
     )
     .join('\n');
-  out.write(text === '' ? 'No machine was seen to boot yet.\n' : text);
+  out.write(text === '' ? 'No boots recorded yet.\n' : text);
 }
 
 function describe(timeline: BootTimeline, now: Millis): string[] {
   const { mac, machine, firmware, moments } = timeline;
   const stall = explainStall(timeline, now);
   return [
-    `${machine === undefined ? mac : `${machine} (${mac})`} by ${firmware}`,
+    `${machine === undefined ? mac : `${machine} (${mac})`} via ${firmware}`,
     ...moments.map(({ at, says }) => `  ${at}  ${says}`),
     ...(stall === undefined
       ? []
       : [
-          `  stands still since ${stall.since}`,
+          `  stalled since ${stall.since}`,
           `  cause  ${stall.cause}`,
-          `  shows  ${stall.shows}`,
+          `  seen   ${stall.shows}`,
           `  next   ${stall.remedy}`,
         ]),
   ];

@@ -21,18 +21,18 @@ export type Architecture = (typeof architectures)[number];
 const serverUnknown = defineFault<{ why: string }>('bin/boot-server-unknown', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ why }) => `The address of the boot server is not known: ${why}`,
+  title: ({ why }) => `Cannot determine the boot server address: ${why}`,
   state: () => 'Nothing was printed.',
-  remedy: () => 'Give it with --server ADDRESS, or run this where Rackwright will run.',
+  remedy: () => 'Pass --server ADDRESS, or run this command on the boot server host.',
 });
 
 const noIpxe = defineFault<{ missing: readonly string[] }>('bin/no-ipxe-to-print', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ missing }) => `boot.through is ipxe, and there is no iPXE to hand out: ${missing.join(', ')}`,
+  title: ({ missing }) => `boot.through is ipxe, but no iPXE binaries were found: ${missing.join(', ')}`,
   state: () => 'Nothing was printed.',
   remedy: () =>
-    'Install Debian’s package ipxe, or name a directory with iPXE as boot.ipxe in the rack file, and leave --no-ipxe out; give --ipxe where only the boot server has it; or choose another boot.through.',
+    'Install the Debian package ipxe or set boot.ipxe to a directory with iPXE, and omit --no-ipxe. Pass --ipxe if iPXE is installed only on the boot server. Otherwise choose another boot.through.',
 });
 
 export const dhcpPrint = (rackFile: string | undefined, flags: PrintFlags, world: World): Promise<ExitCode> =>
@@ -67,14 +67,14 @@ async function loadersOf({ ipxe }: PrintFlags, own: string | undefined, world: W
   return (await findLoaders(world.files, own)).map(({ name }) => name);
 }
 
-/** Where iPXE is the only way, machines whose iPXE is missing are left out: of all that is a fault, of some it is said. */
+/** Checks the iPXE binaries when iPXE is the only boot method. Throws if all are missing, and warns if some are. */
 function checkLoaders(loaders: readonly string[], of: readonly Architecture[], { err }: World): void {
   const needed = loaderNames({ architectures: of });
   const missing = needed.filter((name) => !loaders.includes(name));
   if (missing.length === needed.length) throw noIpxe({ missing });
   if (missing.length > 0)
     err.write(
-      `Left out: machines that need ${missing.join(', ')}, which was not found. Give --ipxe where the boot server has it.\n`,
+      `Skipping machines that need ${missing.join(', ')} (not found). Pass --ipxe if it is installed on the boot server.\n`,
     );
 }
 
@@ -86,7 +86,7 @@ function ownAddress(network: { interface: string; subnet: string } | undefined, 
     .find(({ name }) => name === network.interface)
     ?.ipv4.find(({ address }) => subnet !== undefined && subnetContains(subnet, parseIpv4(address) ?? 0));
   if (own === undefined) {
-    throw serverUnknown({ why: `this machine has no address in ${network.subnet} on ${network.interface}` });
+    throw serverUnknown({ why: `this host has no address in ${network.subnet} on ${network.interface}` });
   }
   return own.address;
 }

@@ -25,24 +25,24 @@ const interfaceUnusable = defineFault<{ name: string; there: readonly string[]; 
     kind: 'operator',
     exitCode: 4,
     title: ({ name, isThere }) =>
-      isThere ? `${name} has no IPv4 address` : `This computer has no network interface ${name}`,
+      isThere ? `Interface ${name} has no IPv4 address` : `Network interface ${name} not found`,
     state: () => 'Nothing was started.',
     remedy: ({ name, there, isThere }) =>
       isThere
-        ? `Give it one in the network of the machines, such as: ip address add 10.0.0.1/24 dev ${name}`
-        : `It has ${there.join(', ')}.`,
+        ? `Assign it an address in the machines' subnet, for example: ip address add 10.0.0.1/24 dev ${name}`
+        : `Available interfaces: ${there.join(', ')}.`,
   },
 );
 
 const imageMissing = defineFault<{ path: string; url: string }>('bin/image-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is no Talos image ${path} for the machines to boot`,
-  state: () => 'Nothing was started; no machine was answered.',
-  remedy: ({ url }) => `Fetch ${url}, or name the one that you have with --uki.`,
+  title: ({ path }) => `Talos boot image ${path} not found`,
+  state: () => 'Nothing was started and no boot requests were answered.',
+  remedy: ({ url }) => `Download ${url}, or pass the path of an existing image with --uki.`,
 });
 
-/** `keep` takes the machines that came, in the place of a rack file. */
+/** Discovers machines and writes a rack file. With `keep`, the machines are passed to it and no file is written. */
 export function discover(
   path: string,
   flags: DiscoverFlags,
@@ -61,7 +61,7 @@ export function discover(
   });
 }
 
-/** What the new rack file says whichever machines come. */
+/** Returns the values of the new rack file that do not depend on the discovered machines. */
 export const knownBefore = (
   rackFilePath: string,
   flags: DiscoverFlags,
@@ -73,7 +73,7 @@ export const knownBefore = (
   ukiPath: relative(dirname(rackFilePath), resolve(directory, flags.uki)),
 });
 
-/** The rack that the interface leads to. Faults `bin/interface-unusable`, `bin/image-missing`. */
+/** Builds a provisional rack from the interface's subnet. Throws `bin/interface-unusable` or `bin/image-missing`. */
 export async function placeWithoutFile(flags: DiscoverFlags, world: World): Promise<RackPlace> {
   const { env, files, network, workingDirectory } = world;
   const links = network.interfaces();

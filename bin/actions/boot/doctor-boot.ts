@@ -30,12 +30,12 @@ export interface DoctorFlags {
 const noInterface = defineFault('bin/no-interface', {
   kind: 'operator',
   exitCode: 4,
-  title: () => 'Nobody said which network to look at',
-  state: () => 'Nothing was asked.',
-  remedy: () => 'Name a rack file, or the interface to the machines with --interface.',
+  title: () => 'No network interface specified',
+  state: () => 'No checks were run.',
+  remedy: () => 'Pass a rack file, or name the provisioning interface with --interface.',
 });
 
-/** EDK2 collects offers for about 3.5 s; a DHCP server that pings an address first takes some of that. */
+/** EDK2 collects offers for about 3.5 s. A DHCP server that pings an address before offering it uses some of that. */
 const patience = seconds(4);
 
 export const doctorBoot = (rackPath: string | undefined, flags: DoctorFlags, world: World): Promise<ExitCode> =>
@@ -62,7 +62,7 @@ const judgeAnswersOf = (
   ...of: [ours: readonly string[], dhcp: RackSpec['boot']['dhcp'] | undefined]
 ) => (answers === undefined ? [] : judgeAnswers(answers, ...of));
 
-/** Asking needs a privileged port, which somebody else may have: then nothing is known of the other servers. */
+/** Probes for DHCP servers. This needs a privileged port; if it cannot be opened, the result is reported as unknown. */
 async function ask(
   address: string | undefined,
   world: World,
@@ -74,7 +74,9 @@ async function ask(
     if (!(thrown instanceof Fault)) throw thrown;
     const { message: says, remedy } = thrown;
     return {
-      findings: [{ id: 'boot/dhcp-server', verdict: 'unknown', says: `Nobody could be asked: ${says}`, remedy }],
+      findings: [
+        { id: 'boot/dhcp-server', verdict: 'unknown', says: `Cannot probe for DHCP servers: ${says}`, remedy },
+      ],
     };
   }
 }
@@ -97,12 +99,12 @@ async function tell(
       row.firmware,
     ]);
     if (cells.length > 0) {
-      const head = ['SERVER', 'ASKED AS', 'ADDRESS', 'BOOT FILE', 'WHAT THE FIRMWARE DOES'];
+      const head = ['SERVER', 'CLIENT TYPE', 'ADDRESS', 'BOOT FILE', 'FIRMWARE BEHAVIOR'];
       out.write(`${renderTable(head, cells, look).join('\n')}\n\n`);
     }
     const lines = findings.map(({ id, verdict, says }) => [verdict, id, says]);
-    out.write(`${renderTable(['VERDICT', 'FINDING', 'WHAT WAS SEEN'], lines, look).join('\n')}\n`);
+    out.write(`${renderTable(['STATUS', 'CHECK', 'MESSAGE'], lines, look).join('\n')}\n`);
     const remedies = findings.flatMap(({ id, remedy }) => (remedy === undefined ? [] : [[id, remedy]]));
-    if (remedies.length > 0) out.write(`\n${renderTable(['FINDING', 'WHAT TO DO'], remedies, look).join('\n')}\n`);
+    if (remedies.length > 0) out.write(`\n${renderTable(['CHECK', 'REMEDY'], remedies, look).join('\n')}\n`);
   }
 }

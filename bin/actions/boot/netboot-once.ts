@@ -10,17 +10,17 @@ import type { World } from '../../session/world.ts';
 const machineUnknown = defineFault<{ machine: string; known: readonly string[] }>('bin/netboot-machine-unknown', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ machine }) => `The rack file has no machine ${machine}`,
+  title: ({ machine }) => `Machine ${machine} not found in the rack file`,
   state: () => 'Nothing was changed.',
-  remedy: ({ known }) => `It has ${known.join(', ')}.`,
+  remedy: ({ known }) => `Known machines: ${known.join(', ')}.`,
 });
 
 const machineRemoved = defineFault<{ machine: string; why: string }>('bin/netboot-machine-removed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ machine, why }) => `${machine} gets nothing to boot: ${why}`,
+  title: ({ machine, why }) => `Cannot network-boot ${machine}: ${why}`,
   state: () => 'Nothing was changed.',
-  remedy: () => 'Do that first.',
+  remedy: () => 'Complete those steps, then retry.',
 });
 
 export interface NetbootFlags {
@@ -42,18 +42,18 @@ async function askForIt(path: string, machine: string, flags: NetbootFlags, worl
       const removed = memory.removedMachines().find(({ name }) => name === machine);
       if (removed !== undefined) throw machineRemoved({ machine, why: whyRemoved(removed) });
       printLines(world, [
-        `${machine} is not installed: it boots Talos from the network in any case. Nothing was changed.`,
+        `${machine} is not installed, so it already boots Talos from the network. Nothing was changed.`,
       ]);
       return 0;
     }
     const once = new NetbootOnce(journal);
     if (once.isAsked(machine)) {
-      printLines(world, [`${machine} is to boot from the network already, and has not yet.`]);
+      printLines(world, [`A network boot is already pending for ${machine}.`]);
       return 0;
     }
     if (flags.dryRun !== true) await once.ask(machine);
     printLines(world, [
-      `${machine} boots Talos from the network the next time that it asks, then from its disk again. Nothing is wiped.`,
+      `${machine} will boot Talos from the network on its next boot request, then from disk again. Nothing is wiped.`,
     ]);
     return flags.dryRun === true ? 2 : 0;
   });

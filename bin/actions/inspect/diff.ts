@@ -1,5 +1,6 @@
 import { checkDifferences, type Difference, type MachineDifferences } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { answer } from '../../session/printing/answer.ts';
@@ -13,7 +14,7 @@ export interface DiffFlags {
   readonly output: ListOutput;
 }
 
-/** A row of the table: one thing that differs, or one machine that could not be asked. */
+/** A table row: one difference, or one machine that could not be queried. */
 type Row = { readonly machine: string } & Partial<Difference> & Pick<MachineDifferences, 'problem'>;
 
 export const diff = (rackPath: string, flags: DiffFlags, world: World): Promise<ExitCode> =>
@@ -27,7 +28,8 @@ export const diff = (rackPath: string, flags: DiffFlags, world: World): Promise<
     if (output === 'json' || output === 'yaml')
       await printListing({ kind: 'MachineDifferencesList', items, nameOf, columns: [] }, output, world);
     else if (output === 'name') for (const item of differing) printLines(world, [nameOf(item)]);
-    else if (differing.length === 0) printLines(world, [`${items.length} machines run what the rack file wants`]);
+    else if (differing.length === 0)
+      printLines(world, [`No drift: ${plural(items.length, 'machine')} in sync with the rack file`]);
     else
       await printListing(
         { kind: '', items: differing.flatMap(rowsOf), nameOf: ({ machine }) => machine, columns },
@@ -47,15 +49,15 @@ const whyOf = ({ problem, changedBy = 'rack-file', because }: Row): string =>
 
 const authors = {
   'rack-file': undefined,
-  somebody: 'somebody has changed it on the machine',
-  unknown: 'nobody remembers who changed it',
+  somebody: 'changed directly on the machine',
+  unknown: 'no last-applied config on record',
 };
 
 const columns = [
   { head: 'MACHINE', cell: ({ machine }: Row) => machine },
-  { head: 'WHAT', cell: ({ what = '' }: Row) => what },
-  { head: 'RUNS', cell: ({ runs = '-' }: Row) => runs },
-  { head: 'WANTED', cell: ({ wanted = '-' }: Row) => wanted },
-  { head: 'TAKES', cell: ({ takes }: Row) => takes ?? 'unknown' },
-  { head: 'WHY', cell: (row: Row) => whyOf(row) },
+  { head: 'FIELD', cell: ({ what = '' }: Row) => what },
+  { head: 'LIVE', cell: ({ runs = '-' }: Row) => runs },
+  { head: 'DESIRED', cell: ({ wanted = '-' }: Row) => wanted },
+  { head: 'REQUIRES', cell: ({ takes }: Row) => takes ?? 'unknown' },
+  { head: 'REASON', cell: (row: Row) => whyOf(row) },
 ];

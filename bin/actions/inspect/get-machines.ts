@@ -25,7 +25,7 @@ export const getMachines = (path: string | undefined, flags: GetFlags, world: Wo
     return 0;
   });
 
-/** In parts, each of which is told again when it has changed. */
+/** Renders the list in parts, so that `--watch` can reprint only those that changed. */
 async function render(list: MachineListReport, { output, watch }: GetFlags, world: World): Promise<readonly string[]> {
   const look = lookOf(world);
   switch (output) {
@@ -43,7 +43,7 @@ async function render(list: MachineListReport, { output, watch }: GetFlags, worl
         world.err.write(`${printable(`${address}: ${reason}`, look)}\n`);
       }
       if (list.items.length === 0) {
-        world.err.write('No machine was seen so far: boot it, or look for it with --address or --scan.\n');
+        world.err.write('No machines found. Boot one, or search with --address or --scan.\n');
         return [];
       }
       return renderMachineTable(list.items, { ...look, isWide: output === 'wide' });

@@ -18,24 +18,24 @@ export interface RacksFlags {
 export interface RackRow {
   readonly name: string;
   readonly stateDirectory: string;
-  /** Process that works on it now. */
+  /** PID of the process that holds the rack lock. */
   readonly pid?: number;
   readonly lastCommand?: string;
   readonly lastEventAt?: string;
   readonly outcome?: string;
 }
 
-/** How a run ended stands at the end of the log, which may be long. */
+/** How much of the event log's tail is read. The log can be long, and a run's outcome is at its end. */
 const enoughBytes = 256 * 1024;
 
-/** Every rack that this person has worked on, from what is kept of them. */
+/** Lists every rack that has a state directory for this user. */
 export const getRacks = ({ output, watch }: RacksFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     if (watch) await lookAgain(world, async () => partsOf(await racksOf(world), output, world));
     else {
       const listing = await racksOf(world);
       const isForPeople = output === 'table' || output === 'wide';
-      if (isForPeople && listing.items.length === 0) world.err.write('Nothing was run on a rack yet.\n');
+      if (isForPeople && listing.items.length === 0) world.err.write('No racks found.\n');
       else await printListing(listing, output, world);
     }
     return 0;
@@ -50,11 +50,11 @@ export async function racksOf(world: World): Promise<Listing<RackRow>> {
     nameOf: ({ name }) => `rack/${name}`,
     columns: [
       { head: 'RACK', cell: ({ name }) => name },
-      { head: 'NOW', cell: ({ pid }) => (pid === undefined ? 'idle' : `process ${pid} at work`) },
-      { head: 'LAST SEEN AT WORK', cell: ({ lastEventAt }) => lastEventAt ?? 'never' },
+      { head: 'STATUS', cell: ({ pid }) => (pid === undefined ? 'idle' : `running (pid ${pid})`) },
+      { head: 'LAST ACTIVE', cell: ({ lastEventAt }) => lastEventAt ?? 'never' },
       { head: 'OUTCOME', cell: ({ outcome, pid }) => (pid === undefined ? (outcome ?? 'unknown') : '') },
       { head: 'LAST COMMAND', cell: ({ lastCommand }) => lastCommand ?? '', isWide: true },
-      { head: 'STATE', cell: ({ stateDirectory }) => stateDirectory, isWide: true },
+      { head: 'STATE DIRECTORY', cell: ({ stateDirectory }) => stateDirectory, isWide: true },
     ],
   };
 }

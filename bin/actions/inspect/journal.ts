@@ -3,6 +3,7 @@ import type { JournalEntry } from '../../../core/journal/journal.ts';
 import { readJournalText } from '../../../core/journal/journal-end.ts';
 import { journalBroken } from '../../../core/journal/journal-faults.ts';
 import { readJournal } from '../../../core/journal/read-journal.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { describeRecord, machinesOf, renderDocument } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { findState } from '../../session/paths/find-state.ts';
@@ -49,11 +50,13 @@ export const verifyJournal = (path: string, flags: JournalFlags, world: World) =
     if (flags.output !== 'table') await write(world, flags, found);
     else {
       const more = [
-        ...(voided === 0 ? [] : [`${voided} of a writer that had been superseded count for nothing`]),
-        ...(hasTornEnd ? ['half a line at the end, which a crash left, is cut off by the next run'] : []),
+        ...(voided === 0 ? [] : [`${plural(voided, 'line')} from a superseded writer ignored`]),
+        ...(hasTornEnd ? ['the next run will truncate an incomplete last line left by a crash'] : []),
       ];
-      const last = entries.length === 0 ? 'it is empty' : `the last hash is ${entries.at(-1)?.hash ?? ''}`;
-      printLines(world, [`${file} is whole: ${entries.length} entries; ${[last, ...more].join('; ')}`]);
+      const last = entries.length === 0 ? 'the journal is empty' : `last hash ${entries.at(-1)?.hash ?? ''}`;
+      printLines(world, [
+        `${file} is intact: ${plural(entries.length, 'entry', 'entries')}; ${[last, ...more].join('; ')}`,
+      ]);
     }
     return 0;
   });
@@ -63,7 +66,7 @@ export const showJournal = (path: string, flags: JournalFlags, world: World) =>
     const { fault, entries } = await read(path, flags, world);
     const chosen = entries.filter((entry) => isChosen(entry, flags));
     await printListing(listEntries(chosen), flags.output ?? 'table', world);
-    // What is left is shown, and what is wrong with it is said.
+    // Print the readable entries first, then report the corruption.
     if (fault !== undefined) throw fault;
     return 0;
   });
@@ -74,8 +77,8 @@ export const listEntries = (items: readonly JournalEntry[]): Listing<JournalEntr
   nameOf: ({ seq }) => `entry/${seq}`,
   columns: [
     { head: 'ENTRY', cell: ({ seq }) => String(seq) },
-    { head: 'AT', cell: ({ at }) => at },
-    { head: 'WHAT', cell: ({ record }) => describeRecord(record) },
+    { head: 'TIME', cell: ({ at }) => at },
+    { head: 'EVENT', cell: ({ record }) => describeRecord(record) },
     { head: 'HASH', cell: ({ hash }) => hash, isWide: true },
   ],
 });
@@ -89,8 +92,8 @@ export const compactJournal = (path: string, flags: JournalFlags, world: World) 
       const archive = await journal.compact(world.files);
       printLines(world, [
         archive === undefined
-          ? `All ${before} entries of ${file} still count; it stays as it is.`
-          : `${file} has ${journal.entries.length} entries instead of ${before}; the old text is in ${archive}`,
+          ? `Nothing to compact in ${file} (${plural(before, 'entry', 'entries')}).`
+          : `Compacted ${file} from ${before} to ${plural(journal.entries.length, 'entry', 'entries')}; the original is archived in ${archive}`,
       ]);
       return 0;
     });

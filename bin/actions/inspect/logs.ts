@@ -14,13 +14,16 @@ export interface LogsFlags {
   readonly tail: number;
 }
 
-/** The log of a machine's kernel, which Talos writes its own into, or of one of its services; until the operator leaves, when he follows it. */
+/**
+ * Prints a machine's kernel log, which includes Talos' own messages, or the log of one service. With `--follow` it
+ * streams until interrupted.
+ */
 export const logs = (machine: string, path: string, flags: LogsFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const leaving = new AbortController();
     const forget = world.onInterrupt(() => leaving.abort());
     const { service, follow, tail } = flags;
-    // Of a kernel's log that ends only the last so many lines are printed, unless that is negative.
+    // The kernel log has no server-side tail, so `--tail` is applied here. A negative value means all lines.
     const last = service === undefined && !follow ? tail : -1;
     const kept: string[] = [];
     const onLine = (line: string) => (last < 0 ? printLines(world, [line]) : void kept.push(line));
@@ -28,7 +31,7 @@ export const logs = (machine: string, path: string, flags: LogsFlags, world: Wor
       await readLog(machine, path, { ...flags, onLine, signal: leaving.signal }, world);
       printLines(world, kept.slice(Math.max(0, kept.length - last)));
     } catch (thrown) {
-      // Whoever leaves has not met a fault.
+      // An interrupt is not an error.
       if (!leaving.signal.aborted) throw thrown;
     } finally {
       forget();
@@ -36,7 +39,7 @@ export const logs = (machine: string, path: string, flags: LogsFlags, world: Wor
     return 0;
   });
 
-/** Gives the lines of that log as they come. */
+/** Streams the log to `onLine`, line by line. */
 export async function readLog(
   machine: string,
   path: string,

@@ -37,7 +37,7 @@ export const status = (rackPath: string, flags: StatusFlags, world: World): Prom
     return lines.some(isTrouble) ? 2 : 0;
   });
 
-/** What `checkStatus` needs to know of this rack and of how its files were typed. */
+/** Builds the input of `checkStatus`, including the paths as typed for use in suggested commands. */
 export async function statusJob(rackPath: string, flags: Pick<StatusFlags, 'state'>, world: World) {
   const place = await readRackPlace(rackPath, flags, world);
   const { spec } = place.rackFile;
@@ -63,9 +63,9 @@ const listingOf = (items: readonly StatusLine[]): Listing<StatusLine> => ({
   nameOf: ({ part, kind }) => `${part}/${kind}`,
   columns: [
     { head: 'SEVERITY', cell: ({ severity }) => severity },
-    { head: 'PART', cell: ({ part }) => part },
+    { head: 'COMPONENT', cell: ({ part }) => part },
     { head: 'KIND', cell: ({ kind }) => kind },
-    { head: 'SAYS', cell: ({ says }) => says },
+    { head: 'MESSAGE', cell: ({ says }) => says },
     { head: 'NEXT', cell: ({ next = '' }) => next },
   ],
 });

@@ -18,9 +18,9 @@ export interface WatchFlags {
 }
 
 /**
- * The run of somebody else, or the last one when nobody is at work: on the page of runs for whoever sits before a terminal, until he
- * leaves; else as its operator sees it, until it ends. It only reads, takes no lock, and has no way to touch a machine. Its exit code
- * is that of the run; 130 when left before the end.
+ * Shows the active run, or the last one. On a terminal it opens the TUI's run page until the user quits; otherwise it
+ * prints the run's output until the run ends. It is read-only, takes no lock and cannot change a machine. Exits with
+ * the run's exit code, or 130 if interrupted first.
  */
 export const watch = (path: string, flags: WatchFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
@@ -37,8 +37,8 @@ async function lookOn(rackFile: string, place: RackPlace, { state }: WatchFlags,
   const seen = await keepScreen({ chosen, page: 'run', isReadOnly: true }, world);
   const { command, outcome } = seen.run;
   const exitCode = exitCodeOf(seen);
-  if (command !== '' && (outcome !== undefined || !seen.isAtWork)) {
-    const { text, next } = outcome ?? { text: 'ended without a word', next: command };
+  if (command !== '' && (outcome !== undefined || !seen.isRackBusy)) {
+    const { text, next } = outcome ?? { text: 'terminated unexpectedly', next: command };
     printLines(world, [
       `${command}: ${text} (exit code ${exitCode})`,
       ...(next === undefined ? [] : [`next  ${next}`]),
@@ -47,10 +47,10 @@ async function lookOn(rackFile: string, place: RackPlace, { state }: WatchFlags,
   return exitCode;
 }
 
-/** What looking on ends with: the exit code of the run, 130 while it goes on, 1 when it was killed, and 0 where nothing was run yet. */
-export function exitCodeOf({ run, isAtWork }: Pick<RackFacts, 'run' | 'isAtWork'>): ExitCode {
+/** Returns the run's exit code: 130 while it is still running, 1 if it was killed, 0 if there has been no run. */
+export function exitCodeOf({ run, isRackBusy }: Pick<RackFacts, 'run' | 'isRackBusy'>): ExitCode {
   if (run.outcome !== undefined) return run.outcome.exitCode;
-  if (isAtWork) return 130;
+  if (isRackBusy) return 130;
   return run.command === '' ? 0 : 1;
 }
 
@@ -71,7 +71,7 @@ async function follow({ rackFile, stateDirectory }: RackPlace, flags: WatchFlags
     }
     if (last?.type === 'run.finished') return last.exitCode;
     if (leaving.pause.aborted) return 130;
-    const outcome = last === undefined ? `nothing was run on ${rackFile.spec.name} yet` : 'ended without a word';
+    const outcome = last === undefined ? `no runs recorded for ${rackFile.spec.name}` : 'terminated unexpectedly';
     const exitCode = last === undefined ? 0 : 1;
     const next = command === undefined ? {} : { next: command };
     face.show({ type: 'run.finished', outcome, exitCode, ...next, at: clock.now().toISOString() });

@@ -23,9 +23,9 @@ export async function apply(planFile: string, flags: ApplyFlags, { world, typed 
     return file.rackFile.path;
   };
   return onRack({ path: rackFileOf, flags, command: typed, readOnly: false }, world, (options, ask) => {
-    if (file === undefined) throw new Error('the plan file is read before the rack is opened');
+    if (file === undefined) throw new Error('the plan file must be read before the rack is opened');
     if (file.kind === 'UpgradePlan') {
-      // It was written from flags that had been read, and is as it was written.
+      // The stored flags were validated when the plan was written, and the file is unchanged since.
       const planned = { ...file.flags, ...flags } as unknown as UpgradeFlags;
       return runUpgrade({ ...options, ...upgradeWishes(planned, ask), ...ensureKept(planFile, file, options) }, world);
     }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { readSeenMachines, renderStarter } from '../../../rack/index.ts';
 import { stateDirectoryOf, withoutRack } from '../../session/paths/state-paths.ts';
 import { answer } from '../../session/printing/answer.ts';
@@ -29,7 +30,9 @@ async function writeStarter(path: string, flags: InitFlags, world: World): Promi
     machines,
   });
   await files.writeAtomically(file, text, 0o644);
-  out.write(`${path}: ${machines.length} machines were seen. Fill in what says CHANGE-ME or nothing, then:\n`);
+  out.write(
+    `Wrote ${path} with ${plural(machines.length, 'discovered machine')}. Fill in the CHANGE-ME and empty values, then run:\n`,
+  );
   out.write(`  rackwright up ${path} --dry-run\n`);
   return 0;
 }

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { renderDocument } from '../../../ui/index.ts';
 import { answer } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
@@ -12,8 +13,8 @@ export interface ValidateFlags {
 }
 
 /**
- * Reads a rack file as `up` would. What it names but need not be there yet, such as images that are in no git repository, is
- * told and no fault.
+ * Validates a rack file as `up` would. Referenced files that are missing, such as images that are not kept in git, are
+ * reported but are not an error.
  */
 export const validate = (path: string, { output }: ValidateFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
@@ -38,11 +39,11 @@ export const validate = (path: string, { output }: ValidateFlags, world: World):
     if (output === 'json' || output === 'yaml') world.out.write(await renderDocument(found, output));
     else {
       const { rack, talos, kubernetes, controlPlanes, workers } = found;
-      const what = `${controlPlanes} control planes, ${workers} workers, Talos ${talos}, Kubernetes ${kubernetes}`;
+      const what = `${plural(controlPlanes, 'control plane')}, ${plural(workers, 'worker')}, Talos ${talos}, Kubernetes ${kubernetes}`;
       printLines(world, [`${path} is valid: ${rack}, ${what}`]);
       printLines(
         world,
-        missing.map((name) => `  not there yet: ${name}`),
+        missing.map((name) => `  missing file: ${name}`),
       );
     }
     return 0;

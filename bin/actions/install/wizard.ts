@@ -13,19 +13,25 @@ import { type DiscoverFlags, discover, knownBefore, placeWithoutFile } from '../
 const nobodyToAsk = defineFault<{ name: string }>('bin/wizard-needs-terminal', {
   kind: 'operator',
   exitCode: 4,
-  title: () => 'The wizard asks questions, and standard input is not a terminal',
+  title: () => 'The wizard is interactive, but standard input is not a terminal',
   state: () => 'Nothing was started.',
-  remedy: ({ name }) => `rackwright discover --interface ${name} --for 10 writes a rack file without any.`,
+  remedy: ({ name }) => `To write a rack file non-interactively, run rackwright discover --interface ${name} --for 10.`,
 });
 
-/** What a sitting leaves for the next, beside the rack file to be: the machines in the order of their numbers, and the answers so far. */
+/**
+ * The draft saved next to the future rack file so that the wizard can resume: the machines, in numbered order, and the
+ * answers so far.
+ */
 const draftForm = z.object({
   interface: z.string(),
   machines: z.array(z.string()).min(1),
   answers: z.record(z.string(), z.string()),
 });
 
-/** `undefined` when it is none, is of another network, or names a machine that is not known any more: the wizard begins anew then. */
+/**
+ * Parses a saved draft. Returns `undefined`, so that the wizard starts over, if the draft is invalid, is for another
+ * interface or names a machine that is no longer known.
+ */
 function parseDraft(text: string | undefined, name: string, seen: readonly Machine[]) {
   try {
     const draft = draftForm.parse(JSON.parse(text ?? ''));
@@ -49,7 +55,7 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
       flags.interface,
       await readSeenMachines([place.stateDirectory], files),
     );
-    if (draft !== undefined) say(`This goes on where it was left. To begin anew, delete ${path}.draft.`);
+    if (draft !== undefined) say(`Resuming from the saved draft. To start over, delete ${path}.draft.`);
     const machines = draft?.machines ?? (await findMachines(path, flags, cli, say));
     if (typeof machines === 'number') return machines;
     const keep = (answers: object) =>
@@ -72,23 +78,23 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     }).finally(forget);
     say('');
     if (starter === undefined) {
-      say(`Your answers are kept. This goes on: ${cli.typed}`);
+      say(`Your answers are saved. To resume, run: ${cli.typed}`);
       return 130;
     }
     const text = renderStarter(starter);
     await files.writeAtomically(await newRackFile(path, world), text, 0o644);
     await world.largeFiles.remove(`${file}.draft`);
-    say(`${path} is written, and no machine was changed.`);
+    say(`Wrote ${path}. No machine was changed.`);
     parseRackFile(path, text);
     if ((await files.mode(join(dirname(file), 'flux-install.yaml'))) === undefined)
       say(
-        'Put install.yaml of a release of Flux beside it, as flux-install.yaml: https://github.com/fluxcd/flux2/releases',
+        'Save install.yaml from a Flux release next to it as flux-install.yaml: https://github.com/fluxcd/flux2/releases',
       );
-    say(`rackwright up ${path} (i on the screen) shows its plan, and asks before it writes.`);
+    say(`Next, run rackwright up ${path} (or press i in the TUI). It shows the plan and prompts before writing.`);
     return 0;
   });
 
-/** Those that come and can be installed; or the exit code, when there are none. */
+/** Discovers installable machines. Returns an exit code instead if there are none. */
 async function findMachines(
   path: string,
   flags: DiscoverFlags,
@@ -96,16 +102,14 @@ async function findMachines(
   say: (line: string) => void,
 ): Promise<readonly Machine[] | ExitCode> {
   say(
-    'Set the machines to boot from the network, and switch them on. They get a Talos that runs in memory and writes on no disk.',
+    'Set the machines to boot from the network and power them on. They will run Talos in memory; no disk is written.',
   );
-  say('Press Ctrl-C when all are found: then come a few questions.');
+  say('Press Ctrl-C when all machines have been found to continue to the questions.');
   const came: Machine[] = [];
   const code = await discover(path, flags, cli, async (machines) => void came.push(...machines));
   if (code !== 0) return code;
   for (const { id } of came.filter((one) => !isInstallable(one)))
-    say(
-      `${id} is left out: it has told of no disk with a serial number or WWID. rackwright node accept enters it later.`,
-    );
+    say(`Skipping ${id}: it reports no disk with a serial number or WWID. Add it later with rackwright node accept.`);
   const machines = came.filter(isInstallable).toSorted((one, other) => (one.id < other.id ? -1 : 1));
   return machines.length === 0 ? 2 : machines;
 }

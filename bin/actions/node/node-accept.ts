@@ -25,16 +25,16 @@ export interface AcceptFlags {
 const entryNotApproved = defineFault<{ path: string }>('bin/entry-not-approved', {
   kind: 'operator',
   exitCode: 3,
-  title: () => 'Nobody said yes to these lines',
-  state: ({ path }) => `${path} is as it was.`,
-  remedy: () => 'Run the same command again, with --yes where nobody can be asked.',
+  title: () => 'The new rack file entry was not approved',
+  state: ({ path }) => `${path} was not changed.`,
+  remedy: () => 'Run the command again and confirm, or pass --yes when running non-interactively.',
 });
 
 const rackFileChanged = defineFault<{ path: string }>('bin/rack-file-changed', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ path }) => `Somebody has changed ${path} since it was read`,
-  state: () => 'It has what he wrote, and not the new machine.',
+  title: ({ path }) => `${path} was modified after it was read`,
+  state: () => 'The other change was kept, and the new machine was not added.',
   remedy: () => 'Run the same command again.',
 });
 
@@ -44,17 +44,17 @@ export const nodeAccept = (path: string, mac: MacAddress, flags: AcceptFlags, wo
     const file = resolve(workingDirectory, path);
     const place = await readRackPlace(path, flags, world);
     const text = (await files.readText(file)) ?? '';
-    // Whoever looked around before there was a rack file has seen machines, too.
+    // Include machines that were discovered before the rack file existed.
     const seen = await readSeenMachines([place.stateDirectory, stateDirectoryOf(withoutRack, env)], files);
     const accepted = await acceptMachine({ ...place, text, seen, mac, words: flags }, files);
     const shown = accepted.entry.map((line) => printable(line, lookOf(world)));
-    out.write(`New in ${path}:\n\n${shown.join('\n')}\n\n`);
+    out.write(`Entry to add to ${path}:\n\n${shown.join('\n')}\n\n`);
     if (flags.dryRun) return 2;
-    if (!flags.yes && !(await askYes(`Write this into ${path}?`, world))) throw entryNotApproved({ path });
+    if (!flags.yes && !(await askYes(`Add this entry to ${path}?`, world))) throw entryNotApproved({ path });
     if ((await files.readText(file)) !== text) throw rackFileChanged({ path });
     await files.writeAtomically(file, accepted.text, (await files.mode(file)) ?? 0o644);
     const journal = await Journal.open(`${place.stateDirectory}/journal.jsonl`, { files, clock, readOnly: true });
     const next = rackMemory(journal).hasCluster() ? 'node add' : 'up';
-    out.write(`${path} has ${accepted.name} now. To install it: rackwright ${next} ${path}\n`);
+    out.write(`Added ${accepted.name} to ${path}. To install it, run: rackwright ${next} ${path}\n`);
     return 0;
   });

@@ -13,7 +13,7 @@ export interface NodeAddFlags extends RackFlags {
   readonly wait?: Millis;
 }
 
-/** What the flags say of how machines are added. */
+/** Maps the flags to the options for adding machines. */
 export const addWishOf = (flags: NodeAddFlags, ask: Ask) => ({
   approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
   overrides: flags.override ?? [],

@@ -18,15 +18,15 @@ export const nodeRelease = (path: string, machine: string, flags: ReleaseFlags, 
       const memory = rackMemory(journal);
       const removed = () => memory.removedMachines().filter(({ name }) => name === machine);
       const macs = memory.decideRelease(machine, flags.mac);
-      // One that is held may have left the rack file, or was never in it since a class chose it.
+      // A held machine may no longer be in the rack file, or was never listed there because a class selected it.
       if (macs === undefined && removed().length === 0) ensureMachine(rackFile.spec, machine);
       if (macs === undefined) world.out.write(`${machine} is not held; nothing was changed.\n`);
       else {
         await memory.release(machine, flags.reason, macs);
         const which = macs.length === 0 ? machine : `${machine} (${macs.join(', ')})`;
-        world.out.write(`${which} is released; it may ask the network for a boot file again.\n`);
+        world.out.write(`Released ${which}; it can boot from the network again.\n`);
       }
-      for (const one of removed()) world.out.write(`${one.macs.join(', ')} stays held: ${whyRemoved(one)}\n`);
+      for (const one of removed()) world.out.write(`${one.macs.join(', ')} is still held: ${whyRemoved(one)}\n`);
       return 0;
     });
   });

@@ -5,7 +5,7 @@ import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { readRackPlace } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
-/** A rack file and the way into its cluster. Fault `bin/no-platform` when it names no platform. */
+/** Loads a rack file and a Kubernetes client for its cluster. Throws `bin/no-platform` if no platform is configured. */
 export async function openPlatform(path: string, world: World) {
   const place = await readRackPlace(path, {}, world);
   const { spec } = place.rackFile;

@@ -12,7 +12,7 @@ export const platformDiff = (path: string, output: ListOutput, world: World): Pr
     const { spec, kube } = await openPlatform(path, world);
     const items = await kube((client) => diffPlatform(spec, client));
     if (items.length === 0 && (output === 'table' || output === 'wide')) {
-      printLines(world, [`Flux has the platform as ${path} says it.`]);
+      printLines(world, [`No differences between ${path} and the platform in Flux.`]);
     } else await printListing({ ...listing, items }, output, world);
     return items.length === 0 ? 0 : 2;
   });
@@ -25,7 +25,7 @@ const listing: Omit<Listing<PlatformDifference>, 'items'> = {
     { head: 'OBJECT', cell: ({ object }) => object },
     { head: 'CHANGE', cell: ({ change }) => change },
     {
-      head: 'WHAT',
+      head: 'DETAILS',
       cell: ({ field, why, runs = '-', wanted = '-' }) =>
         field === undefined ? (why ?? '') : `${field}: ${runs} -> ${wanted}`,
     },

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { stringify } from 'yaml';
 import type { ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { pinArtifacts } from '../../../installer/index.ts';
 import { answer } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
@@ -31,9 +32,9 @@ export const platformPin = (path: string, { trust }: PinFlags, world: World): Pr
     );
     printLines(world, [
       ...trusted.map((line) => `Trusted: ${line}`),
-      ...unanswered.map((line) => `No answer for ${line}`),
-      `${file}: ${pins.size} digests. They reach the cluster with the next render or push.`,
-      ...(named === undefined ? [`Before that, put \`pins: { file: ${file} }\` under platform in ${path}.`] : []),
+      ...unanswered.map((line) => `Cannot resolve ${line}`),
+      `Wrote ${plural(pins.size, 'digest')} to ${file}. They take effect with the next render or push.`,
+      ...(named === undefined ? [`First add \`pins: { file: ${file} }\` under platform in ${path}.`] : []),
     ]);
     return unanswered.length === 0 ? 0 : 2;
   });

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { platformLayers } from '../../../cluster/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
 import { lacksResource } from '../../session/hint-at-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
@@ -14,9 +15,9 @@ import { folderUnfit, readOwnFiles } from './read-own-files.ts';
 const noRegistry = defineFault<{ path: string }>('bin/no-registry', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `flux.source of ${path} names no registry to push to`,
+  title: ({ path }) => `flux.source in ${path} is not a registry that can be pushed to`,
   state: () => 'Nothing was pushed.',
-  remedy: () => 'Name one of the kind OCIRepository, without `served`. For git there is `rackwright platform render`.',
+  remedy: () => 'Set flux.source to an OCIRepository without `served`. For git, use `rackwright platform render`.',
 });
 
 export interface PushFlags {
@@ -31,7 +32,7 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
     if (platformLayers(spec).length === 0) throw noPlatform({ path });
     if (source?.kind !== 'OCIRepository' || source.served) throw noRegistry({ path });
     if (from !== undefined && (await lacksResource(from, 'platform', world))) {
-      throw folderUnfit({ folder: from, why: 'its kustomization.yaml lacks a line `- platform` among its resources' });
+      throw folderUnfit({ folder: from, why: 'its kustomization.yaml does not list `- platform` under resources' });
     }
     const own = from === undefined ? undefined : await readOwnFiles(resolve(world.workingDirectory, from), world);
     const artifact = platformArtifact(spec, own);
@@ -40,7 +41,7 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
     await pushServiceCharts(spec, wish, world.openHttp, signal);
     const is = await pushArtifact(artifact, wish, world.openHttp, signal);
     printLines(world, [
-      `${source.url}:${source.tag}@${artifact.manifest.digest}: ${artifact.paths.length} files, ${is}.`,
+      `${source.url}:${source.tag}@${artifact.manifest.digest}: ${plural(artifact.paths.length, 'file')}, ${is}.`,
     ]);
     return 0;
   });

@@ -1,6 +1,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { chartsFolder, renderTree } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { hintAtResources } from '../../session/hint-at-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import { answer } from '../../session/printing/answer.ts';
@@ -19,7 +20,7 @@ export const platformRender = (path: string, { to }: RenderFlags, world: World):
     const tree = renderTree(spec);
     if (tree.length === 0) throw noPlatform({ path });
     if (to === undefined) {
-      // Templates are no YAML.
+      // Skip chart templates, which are not valid YAML.
       const objects = tree.filter((file) => !file.path.startsWith(`${chartsFolder}/`));
       for (const { path: name, text } of objects) out.write(`---\n# ${name}\n${text}`);
       return 0;
@@ -30,7 +31,9 @@ export const platformRender = (path: string, { to }: RenderFlags, world: World):
       await files.makeDirectory(dirname(file), 0o755);
       await files.writeAtomically(file, text, 0o644);
     }
-    printLines(world, [`${join(to, 'platform')}: ${tree.length} files. Commit them, and Flux installs what they say.`]);
+    printLines(world, [
+      `Wrote ${plural(tree.length, 'file')} to ${join(to, 'platform')}. Commit and push for Flux to reconcile.`,
+    ]);
     await hintAtResources(to, 'platform', world);
     return 0;
   });

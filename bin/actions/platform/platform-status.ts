@@ -23,7 +23,7 @@ export const platformStatus = (path: string, { output, watch }: PlatformStatusFl
 
 export const isReady = ({ state }: LayerState): boolean => state === 'ready';
 
-/** Fault `bin/no-platform` when the rack file names none. */
+/** Lists the state of each platform layer. Throws `bin/no-platform` if no platform is configured. */
 export async function listPlatform(path: string, world: World): Promise<Listing<LayerState>> {
   const { spec, kube } = await openPlatform(path, world);
   const items = await kube((client) => readPlatform(spec, client));
@@ -37,7 +37,7 @@ const listingOf = (items: readonly LayerState[], now: Date): Listing<LayerState>
   columns: [
     { head: 'LAYER', cell: ({ id }) => id },
     { head: 'STATE', cell: ({ state }) => state },
-    { head: 'SAYS', cell: (layer) => renderWait(layer, now) },
+    { head: 'MESSAGE', cell: (layer) => renderWait(layer, now) },
     { head: 'COMPONENT', cell: ({ title }) => title, isWide: true },
   ],
 });

@@ -5,7 +5,7 @@ import { noPlatform } from '../../session/no-platform.ts';
 import { readRackPlace } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
-/** A rack file and all that its platform is made of. Fault `bin/no-platform` when it names none. */
+/** Loads a rack file and lists its platform's artifacts. Throws `bin/no-platform` if no platform is configured. */
 export async function readArtifacts(path: string, world: World) {
   const { rackFile, directory } = await readRackPlace(path, {}, world);
   const { spec } = rackFile;

@@ -6,25 +6,26 @@ import type { World } from '../../session/world.ts';
 export const folderUnfit = defineFault<{ folder: string; why: string }>('bin/folder-unfit', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ folder, why }) => `${folder} cannot be pushed: ${why}`,
+  title: ({ folder, why }) => `Cannot push ${folder}: ${why}`,
   state: () => 'Nothing was pushed.',
-  remedy: () => 'Give --from a folder that has what Flux is to apply, and nothing else.',
+  remedy: () => 'Pass --from a directory that contains only the manifests for Flux to apply.',
 });
 
-/** Names of the files that open a cluster. */
+/** Matches files that hold cluster credentials. */
 const keyFile = /(^|[./])(kubeconfig|talosconfig|age\.key|secrets\.age)$/;
 
 type Disk = Pick<World, 'files' | 'largeFiles' | 'foldersIn'>;
 
-/** All files below a folder by their paths in it, without links and what is hidden. Fault `bin/folder-unfit`. */
+/** Reads a folder recursively, keyed by relative path. Skips symlinks and hidden files. Throws `bin/folder-unfit`. */
 export async function readOwnFiles(folder: string, disk: Disk): Promise<ReadonlyMap<string, Uint8Array>> {
   const paths = await pathsIn(folder, disk);
-  if (paths.length === 0) throw folderUnfit({ folder, why: 'there is no file in it' });
+  if (paths.length === 0) throw folderUnfit({ folder, why: 'the directory is empty' });
   const found = new Map<string, Uint8Array>();
   for (const path of paths) {
-    if (keyFile.test(path)) throw folderUnfit({ folder, why: `${path} holds keys of a cluster` });
+    if (keyFile.test(path)) throw folderUnfit({ folder, why: `${path} contains cluster credentials` });
     const file = await disk.files.open(join(folder, path));
-    if (file === undefined) throw folderUnfit({ folder, why: `${path} went away meanwhile` });
+    if (file === undefined)
+      throw folderUnfit({ folder, why: `${path} was deleted while the directory was being read` });
     try {
       found.set(path, await buffer(file.stream(0, file.sizeBytes)));
     } finally {

@@ -21,8 +21,8 @@ export const serviceList = (path: string, { output }: ServiceListFlags, world: W
         columns: [
           { head: 'KIND', cell: ({ kind }) => kind },
           { head: 'VALUES', cell: valuesOf },
-          { head: 'MISSING', cell: ({ missing }) => (missing.length === 0 ? 'nothing' : missing.join(', ')) },
-          { head: 'WHAT IT IS', cell: ({ purpose }) => purpose, isWide: true },
+          { head: 'MISSING', cell: ({ missing }) => (missing.length === 0 ? 'none' : missing.join(', ')) },
+          { head: 'DESCRIPTION', cell: ({ purpose }) => purpose, isWide: true },
         ],
       },
       output,
@@ -31,6 +31,6 @@ export const serviceList = (path: string, { output }: ServiceListFlags, world: W
     return 0;
   });
 
-/** As they are set, each with what holds when nothing is said. */
+/** Lists the values in `--set` syntax, each with its default. */
 const valuesOf = ({ values }: OfferedService) =>
   values.map(({ name, standard = '?' }) => `${name}=${standard}`).join(' ') || 'none';

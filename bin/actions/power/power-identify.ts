@@ -22,7 +22,7 @@ export const powerIdentify = (
     for (const entry of names.map((name) => ensureMachine(spec, name))) {
       const power = ensureSwitched(entry, await powerOf(entry));
       await power.identify(!flags.off, new AbortController().signal);
-      world.out.write(`${entry.name} ${flags.off ? 'blinks no more' : 'blinks'}, says ${power.by}\n`);
+      world.out.write(`${entry.name}: identify LED ${flags.off ? 'off' : 'blinking'} (reported by ${power.by})\n`);
     }
     return 0;
   });

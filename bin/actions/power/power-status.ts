@@ -11,7 +11,7 @@ export interface PowerStatusFlags {
   readonly output: ListOutput;
 }
 
-/** Asks all switches at once: one that is silent takes its time. */
+/** Reports power state. Machines are queried concurrently, because an unreachable BMC takes a full timeout. */
 export const powerStatus = (
   names: readonly string[],
   rackPath: string,
@@ -29,7 +29,7 @@ export const powerStatus = (
         const { name } = entry;
         const power = await powerOf(entry);
         if (power === undefined)
-          return { name, power: 'unknown', by: 'nobody', says: 'no bmc with a login, and no power' };
+          return { name, power: 'unknown', by: 'nobody', says: 'neither bmc with credentials nor power is configured' };
         const { by } = power;
         if (power.isBlind) return { name, power: 'unknown', by, says: '' };
         return power.status(signal).then(
@@ -46,8 +46,8 @@ export const powerStatus = (
         columns: [
           { head: 'MACHINE', cell: ({ name }) => name },
           { head: 'POWER', cell: ({ power }) => power },
-          { head: 'SWITCH', cell: ({ by }) => by },
-          { head: 'SAYS', cell: ({ says }) => says },
+          { head: 'VIA', cell: ({ by }) => (by === 'nobody' ? 'none' : by) },
+          { head: 'MESSAGE', cell: ({ says }) => says },
         ],
       },
       flags.output,

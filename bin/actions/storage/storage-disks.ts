@@ -27,12 +27,12 @@ export const storageDisks = (
     const items = await readDiskReport(machines, nodeAgent(spec, kube, world.clock));
     const columns = [
       { head: 'MACHINE', cell: ({ machine }: DiskLine) => machine },
-      { head: 'WHAT', cell: ({ what }: DiskLine) => what },
+      { head: 'DEVICE', cell: ({ what }: DiskLine) => what },
       { head: 'SERIAL', cell: ({ serial = '' }: DiskLine) => serial },
       { head: 'WWID', cell: ({ wwid = '' }: DiskLine) => wwid },
       { head: 'MODEL', cell: ({ model = '' }: DiskLine) => model },
-      { head: 'CELSIUS', cell: ({ temperatureCelsius }: DiskLine) => String(temperatureCelsius ?? '') },
-      { head: 'TROUBLE', cell: ({ troubles }: DiskLine) => troubles.join('; ') },
+      { head: 'TEMP (C)', cell: ({ temperatureCelsius }: DiskLine) => String(temperatureCelsius ?? '') },
+      { head: 'PROBLEM', cell: ({ troubles }: DiskLine) => troubles.join('; ') },
     ];
     const nameOf = ({ machine, what }: DiskLine) => `${machine}${what.startsWith('/') ? what : `/${what}`}`;
     await printListing({ kind: 'DiskList', items, nameOf, columns }, output, world);

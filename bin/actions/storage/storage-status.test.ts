@@ -64,7 +64,7 @@ describe('rackwright storage status', () => {
     await server.close();
   });
 
-  it('says that there is no LINSTOR, and not that all is well', async () => {
+  it('reports that LINSTOR is missing instead of reporting healthy', async () => {
     expect(await run()).toMatchObject({ exitCode: 4, out: '', err: expect.stringContaining('No LINSTOR') as string });
     await object('Service', { spec: { ports: [{ port: 3370 }] } });
     expect(await run()).toMatchObject({ exitCode: 1, err: expect.stringContaining('no endpoints') as string });
@@ -72,19 +72,19 @@ describe('rackwright storage status', () => {
     expect(await run()).toMatchObject({ exitCode: 4, out: '' });
   });
 
-  it('is on the screen at once, and has the pace of a resync there from the second look on', async () => {
+  it('shows in the TUI immediately, with the resync rate from the second poll on', async () => {
     await object('Service', { spec: { ports: [{ port: 3370 }] } });
     await linstorSays('view-resources-syncing');
     const look = async (isFirst: boolean) =>
       JSON.stringify(
-        await readPart({ part: 'storage', chosen: { rackFile: 'rack.yaml' }, isAtWork: false, isFirst }, world),
+        await readPart({ part: 'storage', chosen: { rackFile: 'rack.yaml' }, isRackBusy: false, isFirst }, world),
       );
     expect(await look(true)).toMatch(/SyncTarget\([\d.]+%\)"/);
     expect(world.clock.monotonic()).toBe(0);
-    expect(await look(false)).toContain('%), not moving');
+    expect(await look(false)).toContain('%), stalled');
   });
 
-  it('ends with 0 when all is well, and with 2 and the worst first when copies are cut off from each other', async () => {
+  it('exits with 0 when healthy, and with 2 and the worst first when replicas are disconnected', async () => {
     await linstorSays('view-resources-2-plus-tiebreaker');
     expect(await run()).toMatchObject({ exitCode: 0, err: '' });
     await linstorSays('view-resources-disconnected');

@@ -41,13 +41,13 @@ export async function listStorage(
   const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
   const items = await readStorageReport(spec.name, kube, second);
   const columns = [
-    { head: 'WHAT', cell: ({ kind }: StorageLine) => kind },
+    { head: 'KIND', cell: ({ kind }: StorageLine) => kind },
     { head: 'NAME', cell: ({ name }: StorageLine) => name },
     { head: 'NODE', cell: ({ node }: StorageLine) => node },
     { head: 'STATE', cell: (line: StorageLine) => stateOf(line) + paceOf(line) },
-    { head: 'SEES', cell: ({ sees }: StorageLine) => wordsOf(sees) },
-    { head: 'SEEN BY', cell: ({ seenAs }: StorageLine) => wordsOf(seenAs) },
-    { head: 'TROUBLE', cell: ({ troubles }: StorageLine) => troubles[0] ?? '' },
+    { head: 'PEERS', cell: ({ sees }: StorageLine) => wordsOf(sees) },
+    { head: 'SEEN BY PEERS', cell: ({ seenAs }: StorageLine) => wordsOf(seenAs) },
+    { head: 'PROBLEM', cell: ({ troubles }: StorageLine) => troubles[0] ?? '' },
   ];
   const nameOf = ({ kind, name, node }: StorageLine) => `${kind}/${name}${kind === 'node' ? '' : `@${node}`}`;
   return { kind: 'StorageList', items, nameOf, columns };
@@ -56,11 +56,11 @@ export async function listStorage(
 const stateOf = ({ state, freeBytes, totalBytes }: StorageLine): string =>
   freeBytes === undefined || totalBytes === undefined
     ? state
-    : `${renderBytes(freeBytes)} of ${renderBytes(totalBytes)} left`;
+    : `${renderBytes(freeBytes)} of ${renderBytes(totalBytes)} free`;
 
 function paceOf({ kind, bytesPerSecond, secondsLeft }: StorageLine): string {
   if (bytesPerSecond === undefined) return '';
-  if (secondsLeft === undefined) return kind === 'pool' ? ', not filling' : ', not moving';
+  if (secondsLeft === undefined) return kind === 'pool' ? ', not growing' : ', stalled';
   return `, ${renderBytes(bytesPerSecond)}/s, ${kind === 'pool' ? 'full' : 'done'} in ${spanOf(secondsLeft)}`;
 }
 

@@ -21,7 +21,7 @@ export const checkUpgradeNow = (rackPath: string, flags: CheckFlags, world: Worl
     return results.every(({ status }) => status === 'pass') ? 0 : 3;
   });
 
-/** Every gate of an upgrade as it answers now. Takes up to a minute, and changes nothing. */
+/** Evaluates every upgrade gate now. Read-only; takes up to a minute. */
 export async function askGatesNow(rackPath: string, flags: Pick<CheckFlags, 'state'>, world: World) {
   const place = await readRackPlace(rackPath, flags, world);
   const { spec } = place.rackFile;
@@ -37,7 +37,7 @@ const listingOf = (items: readonly GateResult[]): Listing<GateResult> => ({
     { head: 'STATUS', cell: ({ status }) => status },
     { head: 'GATE', cell: ({ gate }) => gate },
     { head: 'MACHINES', cell: ({ machines }) => machines.join(',') },
-    { head: 'SAYS', cell: ({ says, title }) => says ?? title },
+    { head: 'MESSAGE', cell: ({ says, title }) => says ?? title },
     { head: 'HINT', cell: ({ hint = '' }) => hint, isWide: true },
   ],
 });

@@ -14,12 +14,15 @@ export interface OrderFlags {
 const nobodyWorks = defineFault<{ rack: string }>('bin/nobody-works', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `Nobody is at work on ${rack} from this computer`,
+  title: ({ rack }) => `No run is active for ${rack} on this host`,
   state: () => 'Nothing was changed.',
-  remedy: () => 'Give it where the run was started; rackwright watch shows the last one.',
+  remedy: () => 'Run this command on the host where the run was started. rackwright watch shows the last run.',
 });
 
-/** Keeps an order where runs look for it, and says what it comes to. Faults: `bin/nobody-works`, and that of a machine which is not in the rack file. */
+/**
+ * Stores a control request (pause, resume, abort, lock, unlock) where runs poll for it, and prints its effect. Throws
+ * `bin/nobody-works`, or a fault if the machine is not in the rack file.
+ */
 export const tellRuns = (path: string, order: Order['order'], flags: OrderFlags, world: World): Promise<ExitCode> =>
   answer(world, async () => {
     const { rackFile, stateDirectory } = await readRackPlace(path, flags, world);
@@ -28,14 +31,14 @@ export const tellRuns = (path: string, order: Order['order'], flags: OrderFlags,
     const pid = await world.writerOf(stateDirectory);
     const { paused, locked } = standingOrders(await readOrders(stateDirectory, files));
     if (order === 'abort' && pid === undefined) throw nobodyWorks({ rack: rackFile.spec.name });
-    // What was locked may have left the rack file since.
+    // A locked machine may have been removed from the rack file since, and must still be unlockable.
     if (order === 'lock' || (order === 'unlock' && !locked.has(machine))) ensureMachine(rackFile.spec, machine);
     const isSo = (order === 'resume' && paused === undefined) || (order === 'unlock' && !locked.has(machine));
     if (!isSo) {
       await files.makeDirectory(stateDirectory, 0o700);
       await giveOrder(stateDirectory, orderOf(order, machine, reason), world);
     }
-    const whose = pid === undefined ? 'The next run' : `The run of process ${pid}`;
+    const whose = pid === undefined ? 'The next run' : `The active run (pid ${pid})`;
     printLines(world, [isSo ? unchanged[order] : sentences[order](whose, machine)]);
     return 0;
   });
@@ -48,14 +51,14 @@ function orderOf(order: Order['order'], machine: string, reason: string | undefi
 
 const unchanged = {
   ...{ pause: '', abort: '', lock: '' },
-  resume: 'Nothing is paused; nothing was changed.',
-  unlock: 'It is not locked; nothing was changed.',
+  resume: 'Operations are not paused; nothing was changed.',
+  unlock: 'The machine is not locked; nothing was changed.',
 } as const;
 
 const sentences: Readonly<Record<Order['order'], (whose: string, machine: string) => string>> = {
-  pause: (whose) => `${whose} begins nothing new until rackwright resume; machines under way are brought to their end.`,
-  resume: (whose) => `${whose} goes on.`,
-  abort: (whose) => `${whose} ends at its next safe point, and says there how to go on.`,
-  lock: (_, machine) => `No operation touches ${machine} until rackwright unlock ${machine}.`,
-  unlock: (_, machine) => `${machine} may be touched again.`,
+  pause: (whose) => `${whose} will start nothing new until rackwright resume; machines in progress will finish.`,
+  resume: (whose) => `${whose} will continue.`,
+  abort: (whose) => `${whose} will stop at its next safe point and print how to resume.`,
+  lock: (_, machine) => `Locked ${machine}. No operation will change it until rackwright unlock ${machine}.`,
+  unlock: (_, machine) => `Unlocked ${machine}.`,
 };

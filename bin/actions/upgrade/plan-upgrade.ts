@@ -9,7 +9,7 @@ export interface PlanUpgradeFlags extends UpgradeFlags {
   readonly out?: string;
 }
 
-/** What counts for this command alone, and not for the upgrade that it plans. */
+/** Flags that apply only to this invocation and are not stored in the plan. */
 const own: ReadonlySet<string> = new Set([
   'out',
   'output',

@@ -30,7 +30,7 @@ export const upgrade = (path: string, flags: UpgradeFlags, { world, typed }: Cli
     runUpgrade({ ...options, ...upgradeWishes(flags, ask) }, world),
   );
 
-/** What the flags of an upgrade come to, also when they were kept in a plan file. */
+/** Maps upgrade flags, from the command line or a plan file, to upgrade options. */
 export const upgradeWishes = (flags: UpgradeFlags, ask: Ask) => ({
   only: flags.machine ?? [],
   parts: flags.only === undefined ? upgradeParts : [flags.only],

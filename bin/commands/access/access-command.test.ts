@@ -9,7 +9,7 @@ import { runCli } from '../../run-cli.ts';
 const rackFile = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
 const rack = (parse(rackFile) as { name: string }).name;
 
-describe('the commands that open a cluster without asking a machine', () => {
+describe('offline credential commands', () => {
   let world: CliWorld;
   let files: CliWorld['files'];
 
@@ -28,7 +28,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     await files.writeAtomically('/work/secrets.yaml', secrets, 0o600);
   });
 
-  it('take over the keys of a cluster, sealed, and give them back as they were', async () => {
+  it('import cluster secrets encrypted, and export them unchanged', async () => {
     expect(await run('secrets', 'import', 'rack.yaml', 'secrets.yaml')).toMatchObject({ exitCode: 0 });
     const sealed = [...files.contents.keys()].find((path) => path.endsWith('secrets.age'));
     expect(await files.readText(sealed ?? '')).toContain('BEGIN AGE ENCRYPTED FILE');
@@ -37,7 +37,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     expect(files.contents.get('/work/again.yaml')?.mode).toBe(0o600);
   });
 
-  it('replace no keys and overwrite no file', async () => {
+  it('never replace secrets or overwrite a file', async () => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     const second = await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     expect(second).toMatchObject({ exitCode: 3, said: expect.stringContaining('installer/secrets-there') as string });
@@ -45,7 +45,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     expect(over).toMatchObject({ exitCode: 4, said: expect.stringContaining('installer/file-there') as string });
   });
 
-  it('mint nothing by a clock that nobody sets, until somebody says that it is right', async () => {
+  it('issue no certificate with an unsynchronized clock unless overridden', async () => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     world.host.isClockSynchronized = async () => false;
     for (const what of ['talosconfig', 'kubeconfig']) {
@@ -56,7 +56,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     }
   });
 
-  it('keep a file that opens the cluster when the clock says a time before there was a cluster', async () => {
+  it('keep existing credentials when the clock is earlier than the creation of the cluster', async () => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     const { clock } = world;
     for (const what of ['talosconfig', 'kubeconfig']) {
@@ -75,7 +75,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     }
   });
 
-  it('say in words what is missing', async () => {
+  it('report what is missing', async () => {
     expect((await run('talosconfig', 'rack.yaml')).said).toContain('installer/no-secrets');
     expect(await run('secrets', 'import', 'rack.yaml', 'absent.yaml')).toMatchObject({ exitCode: 4 });
     expect(await run('certs', 'rack.yaml')).toMatchObject({ exitCode: 4 });
@@ -83,7 +83,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     expect(await run('talosconfig', 'rack.yaml', '--role', 'os:god')).toMatchObject({ exitCode: 4 });
   });
 
-  it.each(talosRoles)('mint a client with the role %s beside the contexts that are there', async (role) => {
+  it.each(talosRoles)('issue a client certificate with the role %s and keep existing contexts', async (role) => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     await files.writeAtomically(
       '/work/mine',
@@ -95,7 +95,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     expect([context, contexts.map(({ name }) => name)]).toEqual([rack, ['other', rack]]);
   });
 
-  it('mint a kubeconfig, and never over that of another cluster', async () => {
+  it('write a kubeconfig, but never over that of another cluster', async () => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     const path = `/work/${rack}.kubeconfig`;
     expect(await run('kubeconfig', 'rack.yaml', '--days', '7')).toMatchObject({ exitCode: 0 });
@@ -113,7 +113,7 @@ describe('the commands that open a cluster without asking a machine', () => {
       'apiVersion: v1\nkind: Config\nclusters:\n- name: other\n  cluster: { server: https://other }\n',
     ],
     ['talosconfig', '/home/.talos/config', 'context: other\ncontexts:\n    other:\n        endpoints: [10.9.9.9]\n'],
-  ])('put a new %s into that of the person with --merge, beside what is there', async (what, path, before) => {
+  ])('merge a new %s into the existing user config with --merge', async (what, path, before) => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     await files.writeAtomically(path, before, 0o600);
     const { exitCode, said } = await run(what, 'rack.yaml', '--merge');
@@ -125,7 +125,7 @@ describe('the commands that open a cluster without asking a machine', () => {
     expect([...files.contents.keys()].filter((one) => one.startsWith('/work/') && one.endsWith(what))).toEqual([]);
   });
 
-  it('list every certificate with the days it has left, and ask for care by their exit code', async () => {
+  it('list every certificate with its remaining days, and signal expiry through the exit code', async () => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     await run('talosconfig', 'rack.yaml');
     expect(await run('certs', 'rack.yaml')).toMatchObject({ exitCode: 0 });

@@ -4,27 +4,25 @@ import type { AccessFlags } from '../../actions/access/mint-access.ts';
 import type { AddCommand, Cli } from '../../session/cli.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright talosconfig` and `rackwright kubeconfig`: new keys for people, made without asking a machine. */
+/** `rackwright talosconfig` and `rackwright kubeconfig`: issue client credentials offline. */
 export const addAccessCommands: AddCommand = (program, cli) => {
   accessCommand(program, 'talosconfig', cli)
-    .description('Mints a client of the Talos API and puts it into a talosconfig, offline.')
+    .description('Generate a talosconfig with a new client certificate (offline)')
     .addOption(
-      new Option('--role <role>', 'what the client may do (repeatable)').choices(talosRoles).argParser(collectRole),
+      new Option('--role <role>', 'Talos API role to grant (repeatable)').choices(talosRoles).argParser(collectRole),
     );
-  accessCommand(program, 'kubeconfig', cli).description(
-    'Mints an admin of Kubernetes and writes a kubeconfig, offline.',
-  );
+  accessCommand(program, 'kubeconfig', cli).description('Generate an admin kubeconfig (offline)');
 };
 
 const accessCommand = (program: Command, what: 'talosconfig' | 'kubeconfig', { world, end }: Cli) =>
   program
     .command(what)
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--file <path>', `where to; <rack>.${what} beside the rack file when left out`)
-    .option('--merge', `put it into your own ${what}, beside what is there, and use it from now on`, false)
-    .option('--days <count>', 'how long it is good', parseDays, 365)
-    .option('--despite-clock', 'mint although the clock of this computer is not synchronised', false)
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--file <path>', `output file (default: <rack>.${what} next to the rack file)`)
+    .option('--merge', `merge into your default ${what} and switch to the new context`, false)
+    .option('--days <count>', 'certificate validity in days', parseDays, 365)
+    .option('--despite-clock', 'issue certificates even if the local clock is not synchronized', false)
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: AccessFlags) => {
       const { mintAccess } = await import('../../actions/access/mint-access.ts');
       end(await mintAccess(what, path, flags, world));
@@ -32,12 +30,13 @@ const accessCommand = (program: Command, what: 'talosconfig' | 'kubeconfig', { w
 
 function parseDays(text: string): number {
   const days = Number(text);
-  if (!Number.isInteger(days) || days < 1 || days > 3650) throw new InvalidArgumentError('must be 1 to 3650 days');
+  if (!Number.isInteger(days) || days < 1 || days > 3650)
+    throw new InvalidArgumentError('must be between 1 and 3650 days');
   return days;
 }
 
 function collectRole(text: string, roles: readonly TalosRole[] = []): readonly TalosRole[] {
   const role = talosRoles.find((one) => one === text);
-  if (role === undefined) throw new InvalidArgumentError(`allowed are ${talosRoles.join(', ')}`);
+  if (role === undefined) throw new InvalidArgumentError(`must be one of ${talosRoles.join(', ')}`);
   return [...roles, role];
 }

@@ -4,17 +4,15 @@ import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright certs`: every certificate that opens the cluster, and the days it has left. */
+/** `rackwright certs`: lists the cluster's certificates and their expiry. */
 export const addCertsCommand: AddCommand = (program, { world, end }) => {
   program
     .command('certs')
-    .description(
-      'Lists every certificate of a cluster with the days that it has left; exit code 2 when one needs care.',
-    )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--warn-days <count>', 'how early to warn', parseDays, 30)
+    .description('List cluster certificates and their expiry; exits with 2 if any needs attention')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--warn-days <count>', 'warn about certificates that expire within this many days', parseDays, 30)
     .addOption(listOutput())
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (rackPath: string, flags: CertsFlags) => {
       const { listCerts } = await import('../../actions/access/list-certs.ts');
       end(await listCerts(rackPath, flags, world));

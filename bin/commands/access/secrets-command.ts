@@ -6,16 +6,19 @@ import { collectGate } from '../../session/parse-options.ts';
 import { fileAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from '../node/node-command.ts';
 
-/** `rackwright secrets import|export|rotate`: the keys of a cluster, to and from the secrets.yaml of talosctl, and new ones. */
+/**
+ * `rackwright secrets import|export|rotate`: converts cluster secrets to and from talosctl's secrets.yaml, and rotates
+ * CAs.
+ */
 export const addSecretsCommand: AddCommand = (program, cli) => {
   const { world, end } = cli;
-  const secrets = program.command('secrets').description('The keys of a cluster, as talosctl writes them.');
-  const state = ['--state <directory>', 'where the journal and the sealed keys are kept'] as const;
+  const secrets = program.command('secrets').description('Import, export and rotate cluster secrets');
+  const state = ['--state <directory>', 'state directory (journal and encrypted secrets)'] as const;
   secrets
     .command('import')
-    .description('Seals the keys of a cluster that was made otherwise, so that Rackwright can work on it.')
-    .argument('<secrets-file>', 'made by talosctl gen secrets')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .description('Import the secrets.yaml of an existing Talos cluster (stored encrypted with age)')
+    .argument('<secrets-file>', 'secrets.yaml, as written by talosctl gen secrets')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .option(...state)
     .action(async (first: string, second: string, flags: SecretsFlags) => {
       const [file, rackPath] = await fileAndRackFile(first, second, world);
@@ -24,9 +27,9 @@ export const addSecretsCommand: AddCommand = (program, cli) => {
     });
   secrets
     .command('export')
-    .description('Writes the keys in clear: whoever has that file owns the cluster.')
-    .argument('<secrets-file>', 'a file that is not there yet')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .description('Export the cluster secrets in plaintext; the file grants full access to the cluster')
+    .argument('<secrets-file>', 'output file; must not exist')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .option(...state)
     .action(async (first: string, second: string, flags: SecretsFlags) => {
       const [file, rackPath] = await fileAndRackFile(first, second, world);
@@ -34,11 +37,11 @@ export const addSecretsCommand: AddCommand = (program, cli) => {
       end(await unsealSecrets(rackPath, file, flags, world));
     });
   changing(secrets.command('rotate'))
-    .description('Gives a running cluster another certificate authority: all keys of the old one stop working.')
-    .addArgument(new Argument('<authority>', 'whose').choices(['talos', 'kubernetes']))
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--override <gate=reason>', 'go on against a gate (repeatable)', collectGate)
-    .option('--despite-clock', 'mint although the clock of this computer is not synchronised')
+    .description('Rotate a CA of a running cluster; all certificates issued by the old CA stop working')
+    .addArgument(new Argument('<authority>', 'CA to rotate').choices(['talos', 'kubernetes']))
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate)
+    .option('--despite-clock', 'issue certificates even if the local clock is not synchronized')
     .action(async (which: string, path: string, flags: RotateFlags) => {
       const { rotate } = await import('../../actions/access/rotate.ts');
       end(await rotate(path, which, flags, cli));

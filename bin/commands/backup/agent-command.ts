@@ -4,19 +4,17 @@ import type { RackFlags } from '../../session/rack/on-rack.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { answering } from '../../session/rack/rack-flags.ts';
 
-/** `rackwright agent`: what `serve` does, and looking after the cluster. */
+/** `rackwright agent`: runs the boot server, monitoring and scheduled backups. */
 export const addAgentCommand: AddCommand = (program, cli) => {
   const command = program
     .command('agent')
     .description(
-      'Looks after a cluster for as long as it runs: takes backups, watches, and answers machines that boot. Steps aside for all other commands.',
+      'Run the agent: take scheduled backups, monitor the cluster and serve network boots. Yields to other commands',
     )
-    .argument('[rack-file]', 'the rack file', usualRackFile);
+    .argument('[rack-file]', 'path to the rack file', usualRackFile);
   answering(command)
-    .addOption(
-      new Option('-o, --output <format>', 'how to tell what happens').choices(['text', 'json']).default('text'),
-    )
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: RackFlags) => {
       const { agent } = await import('../../actions/backup/agent.ts');
       cli.end(await agent(path, flags, cli));

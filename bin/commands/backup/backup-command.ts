@@ -5,23 +5,23 @@ import type { AddCommand } from '../../session/cli.ts';
 import { listOutput, parseCount } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright backup etcd|list`: snapshots of etcd that were read before they are called backups. */
+/** `rackwright backup etcd|list|fetch|login`: manages verified etcd snapshots. */
 export const addBackupCommand: AddCommand = (program, { world, end }) => {
-  const backup = program.command('backup').description('Backups of etcd, which holds all that Kubernetes knows.');
-  const state = ['--state <directory>', 'where the journal and the sealed keys are kept'] as const;
+  const backup = program.command('backup').description('Create, list and fetch etcd snapshots');
+  const state = ['--state <directory>', 'state directory (journal and encrypted secrets)'] as const;
   backup
     .command('etcd')
-    .description('Takes a snapshot of etcd, also when its quorum is lost; seals it and reads it back from the disk.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--to <folder>', 'where to put it; the folder backups of the state directory when left out')
+    .description('Take, encrypt and verify an etcd snapshot; works even without quorum')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--to <folder>', 'destination directory (default: backups in the state directory)')
     .option(
       '--keep <count>',
-      'keep so many of the newest there, and remove others; as the rack file says when left out',
+      'number of newest backups to retain; others are deleted (default: from the rack file)',
       parseCount,
     )
     .option(
       '--keep-days <days>',
-      'keep those that are not older; with --keep, a backup stays when one of the two says so',
+      'retain backups up to this many days old; with --keep, a backup that matches either is retained',
       parseCount,
     )
     .option(...state)
@@ -31,11 +31,9 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
     });
   backup
     .command('list')
-    .description(
-      'Opens and reads every backup, and says what is in it; exit code 2 when one is damaged or none is there.',
-    )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--from <folder>', 'where they are; the folder backups of the state directory when left out')
+    .description('List and verify backups; exits with 2 if any is corrupt or none exists')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--from <folder>', 'backup directory (default: backups in the state directory)')
     .addOption(listOutput())
     .option(...state)
     .action(async (rackPath: string, flags: BackupListFlags) => {
@@ -44,8 +42,8 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
     });
   backup
     .command('fetch')
-    .description('Brings the newest backup out of the bucket to where a restore looks for it, and reads it whole.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .description('Download the newest backup from the bucket for a restore, and verify it')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .option(...state)
     .action(async (rackPath: string, flags: { readonly state?: string }) => {
       const { fetchNewest } = await import('../../actions/backup/backup-fetch.ts');
@@ -53,10 +51,13 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
     });
   backup
     .command('login')
-    .description('Seals the access key of the bucket that the rack file names.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .requiredOption('--key-id <id>', 'the access key id (required)')
-    .requiredOption('--secret-file <path>', 'its first line is the secret key; may be removed afterwards (required)')
+    .description('Store the access key of the backup bucket (encrypted)')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .requiredOption('--key-id <id>', 'access key ID (required)')
+    .requiredOption(
+      '--secret-file <path>',
+      'file whose first line is the secret key; can be deleted afterwards (required)',
+    )
     .option(...state)
     .action(async (rackPath: string, flags: BucketLoginFlags) => {
       const { backupLogin } = await import('../../actions/backup/backup-login.ts');

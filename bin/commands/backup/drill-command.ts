@@ -2,18 +2,16 @@ import type { DrillFlags } from '../../actions/backup/drill.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright drill …`: what has to work on the worst day, tried before. */
+/** `rackwright drill etcd-restore`: tests a restore before it is needed. */
 export const addDrillCommand: AddCommand = (program, { world, end }) => {
   program
     .command('drill')
-    .description('Tries before the worst day what has to work on it.')
+    .description('Test a restore from backup')
     .command('etcd-restore')
-    .description(
-      'Begins an etcd on this computer with the newest backup, and asks it for what it has; touches no machine.',
-    )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--from <folder>', 'where the backups are; the folder backups of the state directory when left out')
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .description('Restore the newest backup into a local etcd and query it; no machine is changed')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--from <folder>', 'backup directory (default: backups in the state directory)')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (rackPath: string, flags: DrillFlags) => {
       const { drill } = await import('../../actions/backup/drill.ts');
       end(await drill(rackPath, flags, world));

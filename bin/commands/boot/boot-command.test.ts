@@ -30,15 +30,15 @@ describe('rackwright boot trace', () => {
     await world.files.writeAtomically('/work/rack.yaml', readFileSync('examples/three-nodes/rack.yaml', 'utf8'), 0o644);
   });
 
-  it('says that nothing was seen, and how to see something', async () => {
-    expect(await run()).toMatchObject({ exitCode: 0, out: 'No machine was seen to boot yet.\n' });
+  it('reports that no boot is recorded, and how to record one', async () => {
+    expect(await run()).toMatchObject({ exitCode: 0, out: 'No boots recorded yet.\n' });
     expect(await run('cp-1')).toMatchObject({
       exitCode: 4,
       err: expect.stringContaining('rackwright doctor') as string,
     });
   });
 
-  it('tells each moment of a boot, and the likely cause of a stall', async () => {
+  it('prints each boot event and the likely cause of a stall', async () => {
     const events = [
       asked('00'),
       { ...asked('00'), type: 'boot.decided', machine: 'cp-1', decision: 'uki-tftp' },
@@ -50,14 +50,14 @@ describe('rackwright boot trace', () => {
       const { exitCode, out } = await run(name);
       expect(exitCode).toBe(0);
       expect(out.split('\n').slice(0, 4)).toEqual([
-        `cp-1 (${mac}) by uefi-pxe`,
+        `cp-1 (${mac}) via uefi-pxe`,
         '  2025-12-31T23:59:00Z  uefi-pxe (x64 UEFI) sent discover to port 67, and was told what to boot',
         '  2025-12-31T23:59:04Z  uefi-pxe (x64 UEFI) sent discover to port 67, and was told what to boot',
-        '  stands still since 2025-12-31T23:59:04Z',
+        '  stalled since 2025-12-31T23:59:04Z',
       ]);
       expect(out).toContain('PXE-E16');
     }
-    expect((await run('cp-2')).err).toContain('Seen were cp-1.');
+    expect((await run('cp-2')).err).toContain('Boots are recorded for: cp-1.');
     const { items } = JSON.parse((await run('-o', 'json')).out) as { items: { stall: { shows: string } }[] };
     expect(items.map(({ stall }) => stall.shows)).toEqual([expect.stringContaining('PXE-E16')]);
   });

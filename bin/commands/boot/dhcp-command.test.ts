@@ -17,7 +17,7 @@ describe('rackwright dhcp print', () => {
     await world.files.writeAtomically('/work/rack.yaml', rackFile, 0o644);
   });
 
-  it('prints what the rack file says, with the address of the boot server', async () => {
+  it('prints the options from the rack file, with the boot server address', async () => {
     const { exitCode, out, err } = await run('--for', 'dnsmasq', '--server', '10.20.0.2', 'rack.yaml');
     expect([exitCode, err]).toEqual([0, '']);
     expect(out).toContain('talos-amd64.efi,10.20.0.2,10.20.0.2\n');
@@ -25,7 +25,7 @@ describe('rackwright dhcp print', () => {
     expect(out).not.toContain('arm64');
   });
 
-  it('prints only the way that the rack file wants, and the architectures of boot.assets', async () => {
+  it('prints only the configured boot method and the architectures of boot.assets', async () => {
     const assets = rackFile.replace(
       /boot:\n(  .*\n)+/,
       'boot: { assets: { architectures: [arm64] }, through: uefi-http }\n',
@@ -36,21 +36,21 @@ describe('rackwright dhcp print', () => {
     expect(out).not.toMatch(/amd64|,talos-arm64/);
   });
 
-  it('does without a rack file when it is told everything', async () => {
+  it('works without a rack file when all flags are given', async () => {
     const { exitCode, out } = await run('--for', 'isc', '--server', '10.0.0.9', '--arch', 'arm64', '--http-port', '81');
     expect(exitCode).toBe(0);
     expect(out).toContain('filename "http://10.0.0.9:81/talos-arm64.efi";');
     expect(out).not.toContain('amd64');
   });
 
-  it('leaves BIOS and iPXE out where there is no iPXE, and takes them in when it is told to', async () => {
+  it('omits BIOS and iPXE when iPXE is not installed, unless --ipxe is given', async () => {
     expect((await run('--for', 'kea', '--server', '10.0.0.9')).out).not.toContain('ipxe');
     const { out } = await run('--for', 'kea', '--server', '10.0.0.9', '--ipxe');
     expect(out).toContain('undionly.kpxe');
     expect(out).toContain('talos-amd64.ipxe');
   });
 
-  describe('where the rack file sends everything through iPXE', () => {
+  describe('with boot.through set to ipxe', () => {
     const argv = ['--for', 'dnsmasq', '--server', '10.20.0.2', 'rack.yaml'] as const;
     const place = (...names: readonly string[]) =>
       Promise.all(names.map((name) => world.files.writeAtomically(name, 'a program', 0o644)));
@@ -60,27 +60,27 @@ describe('rackwright dhcp print', () => {
       await world.files.writeAtomically('/work/rack.yaml', through, 0o644);
     });
 
-    it('hands out the iPXE of the directory that the rack file names', async () => {
+    it('uses the iPXE directory from the rack file', async () => {
       await place('/work/our-ipxe/undionly.kpxe', '/work/our-ipxe/snponly.efi');
       const { exitCode, out, err } = await run(...argv);
       expect([exitCode, err]).toEqual([0, '']);
       for (const name of [',undionly.kpxe,', ',snponly.efi,', '/snponly.efi', '.ipxe']) expect(out).toContain(name);
     });
 
-    it('takes every iPXE to be there when it is told to', async () => {
+    it('assumes that all iPXE binaries exist with --ipxe', async () => {
       const { exitCode, out, err } = await run(...argv, '--ipxe', '--arch', 'amd64,arm64');
       expect([exitCode, err]).toEqual([0, '']);
       for (const name of [',undionly.kpxe,', ',snponly.efi,', ',snponly-arm64.efi,']) expect(out).toContain(name);
     });
 
-    it('says whom it leaves out when one iPXE is missing', async () => {
+    it('warns about skipped machines when one iPXE binary is missing', async () => {
       await place('/usr/lib/ipxe/undionly.kpxe');
       const { exitCode, out, err } = await run(...argv);
-      expect([exitCode, err]).toEqual([0, expect.stringContaining('Left out: machines that need snponly.efi')]);
+      expect([exitCode, err]).toEqual([0, expect.stringContaining('Skipping machines that need snponly.efi')]);
       expect(out).toContain('undionly.kpxe');
     });
 
-    it.each([[[]], [['--no-ipxe']]])('prints nothing, and says what to do, without any iPXE: %j', async (more) => {
+    it.each([[[]], [['--no-ipxe']]])('prints only a remedy when no iPXE is available: %j', async (more) => {
       if (more.length > 0) await place('/usr/lib/ipxe/undionly.kpxe');
       const { exitCode, out, err } = await run(...argv, ...more);
       expect([exitCode, out]).toEqual([4, '']);
@@ -91,10 +91,10 @@ describe('rackwright dhcp print', () => {
 
   it.each([
     ['no address', ['--for', 'kea', 'rack.yaml'], '--server'],
-    ['a server that it does not know', ['--for', 'bind', 'rack.yaml'], 'bind'],
-    ['a word for an address', ['--for', 'kea', '--server', 'me'], 'must be an IPv4 address'],
-    ['an architecture that Talos does not run on', ['--for', 'kea', '--arch', 'z80'], 'must be amd64'],
-    ['a rack file that is not there', ['--for', 'kea', 'no.yaml'], 'no.yaml'],
+    ['an unknown DHCP server', ['--for', 'bind', 'rack.yaml'], 'bind'],
+    ['an invalid address', ['--for', 'kea', '--server', 'me'], 'must be an IPv4 address'],
+    ['an unsupported architecture', ['--for', 'kea', '--arch', 'z80'], 'must be amd64'],
+    ['a missing rack file', ['--for', 'kea', 'no.yaml'], 'no.yaml'],
   ])('refuses %s with exit code 4', async (_, argv, says) => {
     const { exitCode, out, err } = await run(...argv);
     expect([exitCode, out]).toEqual([4, '']);

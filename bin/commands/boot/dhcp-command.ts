@@ -5,24 +5,27 @@ import type { Architecture, PrintFlags } from '../../actions/boot/dhcp-print.ts'
 import type { AddCommand } from '../../session/cli.ts';
 import { rackFileHere } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright dhcp print`: the options with which another DHCP server hands out our boot files. */
+/** `rackwright dhcp print`: prints the options that an external DHCP server needs to offer the boot files. */
 export const addDhcpCommand: AddCommand = (program, { world, end }) => {
   program
     .command('dhcp')
-    .description('For networks whose own DHCP server is to hand out the boot files.')
+    .description('Configure an external DHCP server for network boot')
     .command('print')
-    .description('Prints the options for another DHCP server: the same that Rackwright would send itself.')
+    .description('Print the boot options that Rackwright would send, as config for an external DHCP server')
     .addArgument(
-      new Argument('[rack-file]', 'the rack file; rack.yaml where there is one; without any, give --server and --arch'),
+      new Argument(
+        '[rack-file]',
+        'path to the rack file (default: rack.yaml if present); without one, pass --server and --arch',
+      ),
     )
     .addOption(
-      new Option('--for <server>', 'in the language of which server').choices(dhcpServerKinds).makeOptionMandatory(),
+      new Option('--for <server>', 'DHCP server to generate config for').choices(dhcpServerKinds).makeOptionMandatory(),
     )
-    .option('--server <address>', 'address of the boot server', parseAddress)
-    .option('--http-port <port>', 'port of its HTTP service; 8080 when nothing says otherwise', parsePort)
-    .option('--arch <list>', 'amd64, arm64 or both with a comma: for which there is a UKI', parseArchitectures)
-    .option('--ipxe', 'also for BIOS and iPXE, as if every iPXE were found on the boot server')
-    .option('--no-ipxe', 'nothing for BIOS and iPXE, even when iPXE is found on this machine')
+    .option('--server <address>', 'IPv4 address of the boot server', parseAddress)
+    .option('--http-port <port>', 'HTTP port of the boot server (default: from the rack file, or 8080)', parsePort)
+    .option('--arch <list>', 'comma-separated architectures that have a UKI: amd64, arm64', parseArchitectures)
+    .option('--ipxe', 'include BIOS and iPXE clients, assuming that the boot server has all iPXE binaries')
+    .option('--no-ipxe', 'exclude BIOS and iPXE clients, even if iPXE is installed locally')
     .action(async (rackFile: string | undefined, flags: PrintFlags) => {
       const { dhcpPrint } = await import('../../actions/boot/dhcp-print.ts');
       end(await dhcpPrint(rackFile ?? (await rackFileHere(world)), flags, world));
@@ -38,7 +41,7 @@ function parseAddress(text: string): string {
 
 function parsePort(text: string): number {
   const port = Number(text);
-  if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new InvalidArgumentError('must be a port');
+  if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new InvalidArgumentError('must be a port number');
   return port;
 }
 

@@ -5,29 +5,25 @@ import { parseMinutes } from '../../session/parse-options.ts';
 import { starting } from '../../session/rack/new-rack-file.ts';
 import { answering, searching } from '../../session/rack/rack-flags.ts';
 
-/** The options of a command that finds the machines of a network without a rack file. */
+/** Adds the options of commands that discover machines without a rack file. */
 export const discovering = (command: Command): Command =>
   answering(searching(starting(command)))
-    .requiredOption('--interface <name>', 'interface of this computer towards the machines')
-    .option('--uki <file>', 'the Talos image that they boot', 'metal-amd64-uki.efi')
-    .option('--for <minutes>', 'how long machines are waited for; until Ctrl-C when left out', parseMinutes)
-    .option('--no-tui', 'plain lines also on a terminal')
-    .option('--state <directory>', 'where the machines that were seen are kept');
+    .requiredOption('--interface <name>', 'provisioning network interface')
+    .option('--uki <file>', 'Talos image (UKI) to boot', 'metal-amd64-uki.efi')
+    .option('--for <minutes>', 'how long to wait for machines (default: until Ctrl-C)', parseMinutes)
+    .option('--no-tui', 'print plain lines instead of the TUI')
+    .option('--state <directory>', 'state directory (inventory of discovered machines)');
 
-/** `rackwright discover`: from a network of which nothing is known to a rack file for the machines on it. */
+/** `rackwright discover`: discovers the machines on a network and writes a rack file for them. */
 export const addDiscoverCommand: AddCommand = (program, cli) => {
   const command = program
     .command('discover')
-    .description('Lets the machines of a network boot, shows what they are, and writes a rack file for them.');
+    .description('Network-boot and inventory machines, and write a rack file for them');
   discovering(command)
-    .addOption(
-      new Option('-o, --output <format>', 'how to tell what happens').choices(['text', 'json']).default('text'),
-    )
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .addHelpText(
       'after',
-      `
-It writes on no machine. Every machine that boots from the network on that interface is given Talos, which waits in
-maintenance mode; those that wait there already are found, too. Ctrl-C ends it and writes the rack file.`,
+      '\nNo machine is modified. Every machine that network-boots on the interface\nreceives Talos and waits in maintenance mode. Machines already in maintenance\nmode are also discovered. Press Ctrl-C to stop and write the rack file.',
     )
     .action(async (path: string, flags: DiscoverFlags) => {
       const { discover } = await import('../../actions/boot/discover.ts');

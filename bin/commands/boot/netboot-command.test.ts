@@ -20,17 +20,17 @@ beforeEach(async () => {
   await world.files.writeAtomically('/work/rack.yaml', readFileSync('examples/three-nodes/rack.yaml', 'utf8'), 0o644);
 });
 
-it('asks once in the journal for a machine that is installed', async () => {
+it('records one network boot request for an installed machine', async () => {
   const journal = await Journal.open(journalPath, world);
   await journal.append({ type: 'step.confirmed', step: 'install/cp-1' });
   expect(await netboot('cp-1', '--dry-run')).toMatchObject({ exitCode: 2 });
   expect(await timesAsked()).toBe(0);
-  expect((await netboot('cp-1')).out).toContain('cp-1 boots Talos from the network the next time');
+  expect((await netboot('cp-1')).out).toContain('cp-1 will boot Talos from the network on its next boot request');
   expect((await netboot('cp-1')).out).toContain('already');
   expect(await timesAsked()).toBe(1);
 });
 
-it('changes nothing for a machine that is not installed, which boots from the network anyway', async () => {
+it('changes nothing for a machine that is not installed', async () => {
   expect(await netboot('cp-1')).toMatchObject({
     exitCode: 0,
     out: expect.stringContaining('is not installed') as string,
@@ -38,7 +38,7 @@ it('changes nothing for a machine that is not installed, which boots from the ne
   expect(await timesAsked()).toBe(0);
 });
 
-it('refuses a machine that was removed while it was silent, since it gets nothing to boot', async () => {
+it('refuses a machine that was removed while unreachable', async () => {
   const journal = await Journal.open(journalPath, world);
   await journal.append({ type: 'machine.removed', machine: 'cp-1', macs: ['3c:ec:ef:00:00:01'] });
   expect(await netboot('cp-1')).toMatchObject({
@@ -48,6 +48,6 @@ it('refuses a machine that was removed while it was silent, since it gets nothin
   expect(await timesAsked()).toBe(0);
 });
 
-it('refuses a machine that nobody knows', async () => {
+it('refuses an unknown machine', async () => {
   expect(await netboot('nobody')).toMatchObject({ exitCode: 4 });
 });

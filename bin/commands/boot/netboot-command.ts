@@ -2,17 +2,17 @@ import type { NetbootFlags } from '../../actions/boot/netboot-once.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright netboot once`: one boot of an installed machine from the network. */
+/** `rackwright netboot once`: network-boots an installed machine one time. */
 export const addNetbootCommand: AddCommand = (program, { world, end }) => {
   program
     .command('netboot')
-    .description('What installed machines boot.')
+    .description('Control network boot of installed machines')
     .command('once')
-    .description('Lets an installed machine boot Talos from the network one time, and its disk after that.')
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--dry-run', 'say what would change; exit code 2 when something would')
-    .option('--state <directory>', 'where the journal is kept')
+    .description('Boot an installed machine from the network once, then from disk again')
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--dry-run', 'show what would change; exits with 2 if there are changes')
+    .option('--state <directory>', 'state directory (journal)')
     .action(async (first: string, second: string, flags: NetbootFlags) => {
       const [machine, path] = machineAndRackFile(first, second);
       const { netbootOnce } = await import('../../actions/boot/netboot-once.ts');

@@ -3,16 +3,16 @@ import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright diff`: what the machines of a cluster run, and what their rack file wants. */
+/** `rackwright diff`: shows drift between the rack file and the machines. */
 export const addDiffCommand: AddCommand = (program, { world, end }) => {
   program
     .command('diff')
     .description(
-      'Tells what each machine runs otherwise than the rack file wants, and what closes it; exit code 2 when there is something.',
+      'Show drift between the rack file and the live machine configs, and how to resolve it; exits with 2 on drift',
     )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (rackPath: string, flags: DiffFlags) => {
       const { diff } = await import('../../actions/inspect/diff.ts');
       end(await diff(rackPath, flags, world));

@@ -21,12 +21,12 @@ describe('rackwright get racks', () => {
     world = Object.assign(cli, { writerOf: async (folder: string) => (folder.endsWith('/lab') ? 4711 : undefined) });
   });
 
-  it('says that there is none, to people in words and to programs as an empty list', async () => {
-    expect(await run()).toEqual({ exitCode: 0, out: '', err: 'Nothing was run on a rack yet.\n' });
+  it('reports no racks as a message in a table and as an empty list in JSON', async () => {
+    expect(await run()).toEqual({ exitCode: 0, out: '', err: 'No racks found.\n' });
     expect(JSON.parse((await run('-o', 'json')).out)).toMatchObject({ kind: 'RackList', items: [] });
   });
 
-  it('tells who is at work on each, how the last run ended and by which command, but not of what was seen without a rack', async () => {
+  it('lists the active process, last outcome and last command of each rack, and skips the rackless inventory', async () => {
     const note = (rack: string, event: StampedEvent) =>
       world.files.appendDurably(`${home}/${rack}/events.jsonl`, `${JSON.stringify(event)}\n`);
     for (const rack of ['lab', 'hall', '_machines'])
@@ -40,7 +40,7 @@ describe('rackwright get racks', () => {
       { name: 'lab', lastCommand: 'rackwright up lab.yaml', pid: 4711, lastEventAt },
     ]);
     expect((await run('-o', 'wide')).out).toMatch(
-      /^lab +process 4711 at work +2026-01-01T\S+ +rackwright up lab\.yaml/m,
+      /^lab +running \(pid 4711\) +2026-01-01T\S+ +rackwright up lab\.yaml/m,
     );
   });
 });

@@ -5,16 +5,19 @@ import { listOutput } from '../../session/parse-options.ts';
 import { rackFileHere } from '../../session/rack/rack-file-argument.ts';
 import { looking } from '../../session/rack/rack-flags.ts';
 
-/** `rackwright get machines|racks`: what is known, in a list. */
+/** `rackwright get machines|racks`: lists resources. */
 export const addGetCommand: AddCommand = (program, { world, end }) => {
-  const get = program.command('get').description('Lists what is known.');
+  const get = program.command('get').description('List machines or racks');
   looking(
     get
       .command('machines')
       .alias('machine')
-      .argument('[rack-file]', 'names the machines, and keeps what is seen; rack.yaml where there is one'),
+      .argument(
+        '[rack-file]',
+        'path to the rack file, which names the machines and selects the inventory (default: rack.yaml if present)',
+      ),
   )
-    .description('Every machine that is known, named or found, with what it is; reads only.')
+    .description('List configured and discovered machines with their hardware (read-only)')
     .addOption(listOutput())
     .option(...watching)
     .action(async (path: string | undefined, flags: GetFlags) => {
@@ -24,9 +27,7 @@ export const addGetCommand: AddCommand = (program, { world, end }) => {
   get
     .command('racks')
     .alias('rack')
-    .description(
-      'Every rack that you have worked on, whether somebody is at work on it now, and how the last run ended.',
-    )
+    .description('List the racks managed from this host, with their active or last run')
     .addOption(listOutput())
     .option(...watching)
     .action(async (flags: RacksFlags) => {
@@ -35,4 +36,4 @@ export const addGetCommand: AddCommand = (program, { world, end }) => {
     });
 };
 
-const watching = ['-w, --watch', 'go on, and tell what is new or has changed, until Ctrl-C', false] as const;
+const watching = ['-w, --watch', 'watch for changes until Ctrl-C', false] as const;

@@ -11,7 +11,7 @@ import type { World } from '../../session/world.ts';
 const rackFile = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
 const journalPath = '/state/journal.jsonl';
 
-describe('the commands that look at what was done', () => {
+describe('the journal and watch commands', () => {
   let world: World;
   let files: MemoryFiles;
   let said: CliWorld['said'];
@@ -39,15 +39,15 @@ describe('the commands that look at what was done', () => {
     await journal.append({ type: 'run.ended', outcome: 'done' });
   });
 
-  it('say that a journal is whole, in words and as data', async () => {
+  it('report an intact journal as text and as JSON', async () => {
     const words = await run('journal', 'verify', 'rack.yaml');
     expect(words).toMatchObject({ exitCode: 0, err: '' });
-    expect(words.out).toMatch(/journal\.jsonl is whole: 5 entries; the last hash is [0-9a-f]{64}\n$/);
+    expect(words.out).toMatch(/journal\.jsonl is intact: 5 entries; last hash [0-9a-f]{64}\n$/);
     const data = await run('journal', 'verify', 'rack.yaml', '-o', 'json');
     expect(JSON.parse(data.out)).toMatchObject({ isWhole: true, entries: 5, voidedLines: 0 });
   });
 
-  it('name the line at which a journal is broken, and still show what stands before it', async () => {
+  it('name the corrupt line of a journal and still show the entries before it', async () => {
     const text = (await files.readText(journalPath)) ?? '';
     await files.writeAtomically(journalPath, text.replace('install/cp-2', 'install/cp-9'), 0o600);
     const verified = await run('journal', 'verify', 'rack.yaml');
@@ -55,14 +55,14 @@ describe('the commands that look at what was done', () => {
     expect(verified.err).toMatch(/broken at line 3: its content does not match its hash/);
     const shown = await run('journal', 'show', 'rack.yaml');
     expect(shown.exitCode).toBe(1);
-    expect(shown.out).toMatch(/install\/cp-1 starts/);
+    expect(shown.out).toMatch(/install\/cp-1 started/);
     expect(shown.out).not.toMatch(/cp-9/);
   });
 
-  it('show the entries, of one machine or of one step', async () => {
+  it('filter entries by machine or step', async () => {
     const all = await run('journal', 'show', 'rack.yaml');
     expect(all.out.trimEnd().split('\n')).toHaveLength(6);
-    expect(all.out).toMatch(/install\/cp-1 starts \(bootMark=b1\)/);
+    expect(all.out).toMatch(/install\/cp-1 started \(bootMark=b1\)/);
     const ofMachine = await run('journal', 'show', 'rack.yaml', '--machine', 'cp-1', '-o', 'json');
     const { items } = JSON.parse(ofMachine.out) as { items: { seq: number }[] };
     expect(items.map(({ seq }) => seq)).toEqual([2, 4]);
@@ -70,21 +70,23 @@ describe('the commands that look at what was done', () => {
     expect((parse(ofStep.out) as { items: { seq: number }[] }).items.map(({ seq }) => seq)).toEqual([3]);
   });
 
-  it('compact a journal, which is whole and knows the same afterwards', async () => {
+  it('compact a journal, leaving it intact and equivalent', async () => {
     const { exitCode, out } = await run('journal', 'compact', 'rack.yaml');
     expect(exitCode).toBe(0);
-    expect(out).toMatch(/All 5 entries .* still count/);
+    expect(out).toMatch(/Nothing to compact .*5 entries/);
     for (let at = 0; at < 5; at++) {
       await (await Journal.open(journalPath, world)).append({ type: 'run.ended', outcome: 'again' });
     }
-    expect((await run('journal', 'compact', 'rack.yaml')).out).toMatch(/instead of 10; the old text is in .*until-10/);
+    expect((await run('journal', 'compact', 'rack.yaml')).out).toMatch(
+      /from 10 to \d+ entr.*; the original is archived in .*until-10/,
+    );
     expect((await run('journal', 'verify', 'rack.yaml')).exitCode).toBe(0);
     const journal = await Journal.open(journalPath, world);
     expect(journal.pastOf('install/cp-1')).toEqual({ uncertain: false, confirmed: true, memory: { bootMark: 'b1' } });
     expect(journal.pastOf('install/cp-2').uncertain).toBe(true);
   });
 
-  it('look on at the run of somebody else, with its exit code, and touch nothing', async () => {
+  it('watch another run read-only and exit with its exit code', async () => {
     const at = '2026-01-01T00:00:00.000Z';
     const note = (event: StampedEvent) => files.appendDurably('/state/events.jsonl', `${JSON.stringify(event)}\n`);
     await note({ type: 'run.started', command: 'rackwright up rack.yaml', rack: 'r', machines: [], at });
@@ -97,7 +99,7 @@ describe('the commands that look at what was done', () => {
     expect(out.trimEnd().split('\n')).toHaveLength(3);
   });
 
-  it('say which command goes on when whoever worked was killed', async () => {
+  it('suggest the command to resume a killed run', async () => {
     const at = '2026-01-01T00:00:00.000Z';
     const begin: StampedEvent = {
       type: 'run.started',
@@ -110,7 +112,7 @@ describe('the commands that look at what was done', () => {
     const { exitCode, out } = await run('watch', 'rack.yaml', '-o', 'json');
     expect(exitCode).toBe(1);
     expect(JSON.parse(out.trimEnd().split('\n').at(-1) ?? '')).toMatchObject({
-      outcome: 'ended without a word',
+      outcome: 'terminated unexpectedly',
       next: 'rackwright up rack.yaml',
     });
   });

@@ -3,17 +3,17 @@ import type { LogsFlags } from '../../actions/inspect/logs.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright logs`: what a machine says of itself. */
+/** `rackwright logs`: prints a machine's kernel or service log. */
 export const addLogsCommand: AddCommand = (program, { world, end }) => {
   program
     .command('logs')
-    .description('Prints the log of a machine: its kernel and Talos, or one of its services, such as etcd or kubelet.')
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('-f, --follow', 'go on with what comes, until Ctrl-C', false)
-    .option('--service <name>', 'the log of this service')
-    .option('--tail <lines>', 'only the last so many lines of a log that is not followed', parseLines, -1)
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .description('Print the kernel and Talos log of a machine, or the log of a service such as etcd or kubelet')
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('-f, --follow', 'stream the log until Ctrl-C', false)
+    .option('--service <name>', 'print the log of this Talos service')
+    .option('--tail <lines>', 'number of recent lines to print when not following; -1 prints all', parseLines, -1)
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (first: string, second: string, flags: LogsFlags) => {
       const { logs } = await import('../../actions/inspect/logs.ts');
       end(await logs(...machineAndRackFile(first, second), flags, world));

@@ -3,17 +3,17 @@ import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright status`: a whole cluster on one page. */
+/** `rackwright status`: summarizes cluster health. */
 export const addStatusCommand: AddCommand = (program, { world, end }) => {
   program
     .command('status')
     .description(
-      'Tells within 5 s how a whole cluster is, the worst first, each with the command that goes on; exit code 2 unless all is well.',
+      'Show cluster health within 5s, most severe first, with suggested commands; exits with 2 unless healthy',
     )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
-    .option('-w, --watch', 'go on, and tell what is new or has changed, until Ctrl-C', false)
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .option('-w, --watch', 'watch for changes until Ctrl-C', false)
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (rackPath: string, flags: StatusFlags) => {
       const { status } = await import('../../actions/inspect/status.ts');
       end(await status(rackPath, flags, world));

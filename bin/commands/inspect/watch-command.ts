@@ -3,15 +3,15 @@ import type { WatchFlags } from '../../actions/inspect/watch.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright watch`: looks on. */
+/** `rackwright watch`: follows a run read-only. */
 export const addWatchCommand: AddCommand = (program, { world, end }) => {
   program
     .command('watch')
-    .description('Shows the run that is under way on a rack, or the last one; touches nothing.')
-    .argument('[rack-file]', 'the rack file of that run', usualRackFile)
-    .addOption(new Option('-o, --output <format>', 'how to show it').choices(['text', 'json']).default('text'))
-    .option('--no-tui', 'plain lines also on a terminal')
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .description('Follow the active run on a rack, or show the last one (read-only)')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .option('--no-tui', 'print plain lines instead of the TUI')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: WatchFlags) => {
       const { watch } = await import('../../actions/inspect/watch.ts');
       end(await watch(path, flags, world));

@@ -25,7 +25,7 @@ describe('rackwright init', () => {
     world = new CliWorld();
   });
 
-  it('writes a rack file for the machines that the state directory remembers', async () => {
+  it('writes a rack file for the machines in the inventory', async () => {
     const known = { macs: ['52:54:00:00:00:01'], address: '10.0.0.201', firstSeen: 1, lastSeen: 2 };
     await world.files.writeAtomically('/state/inventory.jsonl', `${JSON.stringify(known)}\n`, 0o600);
     expect(await run('lab.yaml', '--name', 'lab', '--state', '/state')).toBe(0);
@@ -35,7 +35,7 @@ describe('rackwright init', () => {
     expect(world.said.out).toContain('rackwright up lab.yaml --dry-run');
   });
 
-  it('begins with what `get machines` saw without a rack file', async () => {
+  it('uses the machines that `get machines` discovered without a rack file', async () => {
     const known = { macs: ['52:54:00:00:00:02'], address: '10.0.0.202', firstSeen: 1, lastSeen: 2 };
     const path = '/home/.local/state/rackwright/_machines/inventory.jsonl';
     await world.files.writeAtomically(path, `${JSON.stringify(known)}\n`, 0o600);

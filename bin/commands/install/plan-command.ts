@@ -7,23 +7,22 @@ import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { comparing, searching, serving } from '../../session/rack/rack-flags.ts';
 import { upgradeOptions } from '../upgrade/upgrade-options.ts';
 
-/** `rackwright plan install|upgrade`: what would be done, shown and kept in a file for `rackwright apply`. */
+/** `rackwright plan install|upgrade`: shows a plan and saves it for `rackwright apply`. */
 export const addPlanCommand: AddCommand = (program, cli) => {
-  const plan: Command = program.command('plan').description('Shows what would be done, and keeps it in a file.');
+  const plan: Command = program.command('plan').description('Create a plan and save it to a file');
   serving(searching(comparing(plan.command('install'))))
-    .description('Plans the install of a rack; exit code 2 when there is something to do.')
-    .argument('[rack-file]', 'what the rack is to become, such as rack.yaml', usualRackFile)
+    .description('Plan the installation of a rack; exits with 2 if there are changes')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--out <file>', 'plan file, YAML or JSON by extension (default: NAME.plan.json next to the rack file)')
     .option(
-      '--out <file>',
-      'the plan file, YAML or JSON by its name; NAME.plan.json beside the rack file when left out',
+      '--override <check=reason>',
+      'override a failed preflight check, given as CHECK or CHECK@MACHINE (repeatable)',
+      collect,
     )
-    .option('--override <check=reason>', 'go on although CHECK or CHECK@MACHINE fails (repeatable)', collect)
-    .option('--wait <minutes>', 'how long machines may take to come up; 30 when left out', parseMinutes)
-    .addOption(
-      new Option('-o, --output <format>', 'how to tell what happens').choices(['text', 'json']).default('text'),
-    )
-    .option('--no-tui', 'plain lines also on a terminal')
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes)
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .option('--no-tui', 'print plain lines instead of the TUI')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: PlanFlags) => {
       const { planInstall } = await import('../../actions/install/plan-install.ts');
       cli.end(await planInstall(path, flags, cli));
@@ -31,10 +30,10 @@ export const addPlanCommand: AddCommand = (program, cli) => {
 
   const upgrade = plan
     .command('upgrade')
-    .description('Plans the upgrade of a cluster; exit code 2 when there is something to do.')
-    .argument('[rack-file]', 'the rack file, with what is to change', usualRackFile)
-    .option('--out <file>', 'as for an install');
-  // What belongs to the moment in which it is done is said to rackwright apply.
+    .description('Plan a cluster upgrade; exits with 2 if there are changes')
+    .argument('[rack-file]', 'path to the rack file with the desired versions and config', usualRackFile)
+    .option('--out <file>', 'plan file, YAML or JSON by extension (default: NAME.plan.json next to the rack file)');
+  // Leave out the execution-time flags, which are passed to `rackwright apply` instead.
   for (const option of upgradeOptions())
     if (!['--dry-run', '--yes', '--retry'].includes(option.long ?? '')) upgrade.addOption(option);
   upgrade.action(async (path: string, flags: PlanUpgradeFlags) => {

@@ -3,7 +3,7 @@ import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { runCli } from '../../run-cli.ts';
 
 describe('rackwright schema', () => {
-  it('prints the JSON Schema of the rack file and nothing else', async () => {
+  it('prints only the JSON Schema of the rack file', async () => {
     const world = new CliWorld();
     expect(await runCli(['schema'], world)).toBe(0);
     expect(JSON.parse(world.said.out)).toMatchObject({

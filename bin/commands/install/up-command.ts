@@ -5,25 +5,31 @@ import { collect, parseCount, parseMinutes } from '../../session/parse-options.t
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { comparing, searching, serving } from '../../session/rack/rack-flags.ts';
 
-/** `rackwright up`: from a rack file and machines that power on to a cluster that Flux takes over. */
+/** `rackwright up`: installs a cluster from a rack file and hands it off to Flux. */
 export const addUpCommand: AddCommand = (program, cli) => {
   const command = program
     .command('up')
-    .description('From a rack file and machines that power on to a cluster that Flux takes over.')
-    .argument('[rack-file]', 'what the rack is to become, such as rack.yaml', usualRackFile)
-    .option('--dry-run', 'show the plan and stop; exit code 2 when there is something to do', false)
-    .option('-y, --yes', 'do not ask before disks are written; never stands for the loss of data', false)
-    .option('--confirm <name>', 'a machine whose data may be lost, or the rack for all (repeatable)', collect)
-    .option('--retry <step>', 'let a step start again that may have worked before (repeatable)', collect)
-    .option('--override <check=reason>', 'go on although CHECK or CHECK@MACHINE fails (repeatable)', collect)
-    .option('--parallel <count>', 'how many machines are installed at once; 20 when left out', parseCount)
-    .option('--wait <minutes>', 'how long machines may take to come up; 30 when left out', parseMinutes);
-  serving(searching(comparing(command)))
-    .addOption(
-      new Option('-o, --output <format>', 'how to tell what happens').choices(['text', 'json']).default('text'),
+    .description('Install Talos and Kubernetes on a rack, then hand off to Flux')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--dry-run', 'show the plan without running it; exits with 2 if there are changes', false)
+    .option('-y, --yes', 'skip the confirmation prompt; data loss still requires --confirm', false)
+    .option(
+      '--confirm <name>',
+      'accept data loss on this machine, or on all machines if the rack is named (repeatable)',
+      collect,
     )
-    .option('--no-tui', 'plain lines also on a terminal')
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .option('--retry <step>', 're-run a non-idempotent step whose outcome is unknown (repeatable)', collect)
+    .option(
+      '--override <check=reason>',
+      'override a failed preflight check, given as CHECK or CHECK@MACHINE (repeatable)',
+      collect,
+    )
+    .option('--parallel <count>', 'number of machines to install in parallel (default: 20)', parseCount)
+    .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes);
+  serving(searching(comparing(command)))
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .option('--no-tui', 'print plain lines instead of the TUI')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: UpFlags) => {
       const { up } = await import('../../actions/install/up.ts');
       cli.end(await up(path, flags, cli));

@@ -12,13 +12,13 @@ describe('rackwright validate', () => {
     return { exitCode: await runCli(['validate', ...argv], world), ...world.said };
   };
 
-  it('reads rack.yaml without asking anybody, and tells which of its files are not there yet', async () => {
+  it('validates rack.yaml offline and lists missing files', async () => {
     const { exitCode, out } = await run(rackFile);
     expect([exitCode, out]).toEqual([0, expect.stringMatching(/^rack\.yaml is valid: .*3 control planes/)]);
-    expect(out).toContain('not there yet: flux-install.yaml');
+    expect(out).toContain('missing file: flux-install.yaml');
   });
 
-  it('says where the file is wrong, and ends with 4', async () => {
+  it('reports the location of an error and exits with 4', async () => {
     const { exitCode, err } = await run(rackFile.replace('kind: Rack', 'kind: Rock'));
     expect([exitCode, err]).toEqual([4, expect.stringMatching(/rack\.yaml:\d+:\d+ kind/)]);
   });

@@ -17,7 +17,7 @@ const accept = async (...args: string[]) => {
 };
 const rackFile = () => world.files.readText('/work/rack.yaml');
 
-/** A machine that waits in maintenance mode, as an earlier command has seen it. */
+/** A machine in maintenance mode, as recorded in the inventory by an earlier command. */
 async function see(...serials: string[]) {
   const disks = serials.map(
     (serial, at): Disk => ({
@@ -40,7 +40,7 @@ beforeEach(async () => {
 });
 
 describe('node accept', () => {
-  it('shows the lines first, and writes them only after a yes', async () => {
+  it('shows the entry and writes it only after confirmation', async () => {
     await see('S-1');
     const { exitCode, out } = await accept('--dry-run');
     expect({ exitCode, out }).toMatchObject({ exitCode: 2, out: expect.stringContaining(`mac: ${mac}`) as string });
@@ -62,7 +62,7 @@ describe('node accept', () => {
     expect(await accept('--yes', '--disk', 'serial=S-2')).toMatchObject({ exitCode: 0 });
   });
 
-  it('refuses a machine that nobody has seen, one that is there already, and an address that is taken', async () => {
+  it('refuses an undiscovered machine, a listed machine and an address in use', async () => {
     expect((await accept('--yes')).err).toContain('No machine with the MAC address');
     await see('S-1');
     expect((await accept('--yes', '--address', '10.20.0.11')).exitCode).toBe(4);

@@ -29,7 +29,7 @@ beforeEach(async () => {
 });
 
 describe('node release', () => {
-  it('releases a frozen machine, and not one that was removed under its name, also when it is given twice', async () => {
+  it('releases a frozen machine but not a removed one of the same name, even when repeated', async () => {
     await remember(
       { type: 'machine.removed', machine: 'cp-2', macs: [old] },
       { type: 'step.started', step: 'install/cp-2', memory: { macs: current } },
@@ -37,23 +37,21 @@ describe('node release', () => {
       { type: 'machine.frozen', machine: 'cp-2', reason: 'it boots in circles' },
     );
     const first = await release('cp-2');
-    expect(first).toMatchObject({ exitCode: 0, out: expect.stringMatching(/^cp-2 is released/) as string });
-    expect(first.out).toContain(`${old} stays held: it was removed`);
+    expect(first).toMatchObject({ exitCode: 0, out: expect.stringMatching(/^Released cp-2/) as string });
+    expect(first.out).toContain(`${old} is still held:`);
     expect((await release('cp-2')).out).toMatch(/^cp-2 is not held; nothing was changed/);
     expect(await heldOf()).toEqual([old]);
-    expect((await release('cp-2', '--mac', '3C-EC-EF-00-00-01')).out).toMatch(`cp-2 (${old}) is released`);
+    expect((await release('cp-2', '--mac', '3C-EC-EF-00-00-01')).out).toMatch(`Released cp-2 (${old})`);
     expect(await heldOf()).toEqual([]);
   });
 
-  it('releases a removed machine by its name, also when the rack file has it no more', async () => {
+  it('releases a removed machine by name after it has left the rack file', async () => {
     await remember({ type: 'machine.removed', machine: 'big-1', macs: [old] });
-    expect((await release('big-1')).out).toBe(
-      `big-1 (${old}) is released; it may ask the network for a boot file again.\n`,
-    );
+    expect((await release('big-1')).out).toBe(`Released big-1 (${old}); it can boot from the network again.\n`);
     expect(await heldOf()).toEqual([]);
   });
 
-  it('changes nothing for a machine that is not held, and refuses one that nobody knows', async () => {
+  it('changes nothing for a machine that is not held, and refuses an unknown one', async () => {
     expect((await release('cp-1')).out).toBe('cp-1 is not held; nothing was changed.\n');
     expect(await release('nobody')).toMatchObject({ exitCode: 4 });
   });

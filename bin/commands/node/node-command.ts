@@ -9,59 +9,59 @@ import { collect, parseCount, parseMinutes } from '../../session/parse-options.t
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { comparing, searching, serving } from '../../session/rack/rack-flags.ts';
 
-/** `rackwright node accept|add|replace|remove|release`: more machines for a cluster that runs, others for dead ones, and one that was frozen back to it. */
+/** `rackwright node accept|add|replace|remove|release`: manages the nodes of a running cluster. */
 export const addNodeCommand: AddCommand = (program, cli) => {
-  const node = program.command('node').description('Machines of a cluster that runs.');
+  const node = program.command('node').description('Add, replace and remove nodes of a running cluster');
   node
     .command('accept')
-    .description('Writes a machine that was only seen so far into the rack file, after it has shown the lines.')
-    .argument('<mac>', 'one of its MAC addresses; rackwright get machines has them', parseMacOption)
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--name <name>', 'its name; the next free one when left out')
-    .addOption(new Option('--role <role>', 'worker when left out').choices(['controlplane', 'worker']))
-    .option('--class <name>', 'a class of the rack file, which has its role and disk')
-    .option('--address <address>', 'what it has once it is installed; the one that it has now when left out')
-    .option(
-      '--disk <key=value>',
-      'the disk for Talos, such as serial=S64FNX0R900303; its only one when left out',
-      parseDisk,
-    )
-    .option('--dry-run', 'show the lines and stop; exit code 2', false)
-    .option('-y, --yes', 'do not ask', false)
-    .option('--state <directory>', 'where the machines that were seen are kept')
+    .description('Add a discovered machine to the rack file, after showing the new entry')
+    .argument('<mac>', 'any MAC address of the machine (see rackwright get machines)', parseMacOption)
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--name <name>', 'machine name (default: the next free name)')
+    .addOption(new Option('--role <role>', 'machine role (default: worker)').choices(['controlplane', 'worker']))
+    .option('--class <name>', 'class in the rack file that provides the role and disk')
+    .option('--address <address>', 'IP address after installation (default: the current address)')
+    .option('--disk <key=value>', 'install disk, e.g. serial=S64FNX0R900303 (default: the only disk)', parseDisk)
+    .option('--dry-run', 'show the entry without writing it; exits with 2', false)
+    .option('-y, --yes', 'skip the confirmation prompt', false)
+    .option('--state <directory>', 'state directory (inventory of discovered machines)')
     .action(async (mac: MacAddress, path: string, flags: AcceptFlags) => {
       const { nodeAccept } = await import('../../actions/node/node-accept.ts');
       cli.end(await nodeAccept(path, mac, flags, cli.world));
     });
   changing(
-    comparing(node.command('add')).argument('[rack-file]', 'the rack file, with the new machines in it', usualRackFile),
+    comparing(node.command('add')).argument(
+      '[rack-file]',
+      'path to the rack file that lists the new machines',
+      usualRackFile,
+    ),
   )
-    .description('Installs the machines of the rack file that are not in the cluster yet, and lets them join it.')
-    .option('--parallel <count>', 'how many machines are installed at once; 20 when left out', parseCount)
-    .option('--override <check=reason>', 'go on although this check fails (repeatable)', collect)
+    .description('Install the machines of the rack file that are not yet in the cluster, and join them')
+    .option('--parallel <count>', 'number of machines to install in parallel (default: 20)', parseCount)
+    .option('--override <check=reason>', 'override a failed preflight check, with a reason (repeatable)', collect)
     .action(async (path: string, flags: NodeAddFlags) => {
       const { nodeAdd } = await import('../../actions/node/node-add.ts');
       cli.end(await nodeAdd(path, flags, cli));
     });
   changing(comparing(node.command('replace')))
-    .description(
-      'Takes a dead machine out of the cluster, and installs the one that has its entry in the rack file now.',
+    .description('Remove a dead node from the cluster and install the machine that now has its rack file entry')
+    .argument('<machine>', 'machine name')
+    .argument(
+      '[rack-file]',
+      'path to the rack file, with the mac or uuid and the disk of the new machine',
+      usualRackFile,
     )
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file, with mac or uuid and disk of the new machine', usualRackFile)
-    .option('--keep-storage', 'its disks for data move into the new machine: LINSTOR does not forget it')
-    .option('--override <check=reason>', 'go on although this check fails (repeatable)', collect)
+    .option('--keep-storage', 'keep the node in LINSTOR because its data disks move to the new machine')
+    .option('--override <check=reason>', 'override a failed preflight check, with a reason (repeatable)', collect)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {
       const [machine, path] = machineAndRackFile(first, second);
       const { nodeReplace } = await import('../../actions/node/node-replace.ts');
       cli.end(await nodeReplace(path, machine, flags, cli));
     });
   changing(node.command('remove'))
-    .description(
-      'Takes a machine out of everything that knows it, and wipes its system disk; one that is dead is held instead.',
-    )
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file, with the machine still in it', usualRackFile)
+    .description('Remove a node from the cluster and wipe its system disk; a dead machine is held instead of wiped')
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file, which must still list the machine', usualRackFile)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {
       const [machine, path] = machineAndRackFile(first, second);
       const { nodeRemove } = await import('../../actions/node/node-remove.ts');
@@ -69,16 +69,16 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     });
   node
     .command('release')
-    .description('Lets a machine boot again that never came up from its disk, or that was removed while it was silent.')
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .requiredOption('--reason <text>', 'what was found and mended, for the journal (required)')
+    .description('Release a held machine that failed to boot from disk or was removed while unreachable')
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .requiredOption('--reason <text>', 'cause and fix, recorded in the journal (required)')
     .option(
       '--mac <address>',
-      'which one, when another machine has got the name of one that was removed',
+      'MAC address to release, if another machine has taken the name of a removed one',
       parseMacOption,
     )
-    .option('--state <directory>', 'where the journal is kept')
+    .option('--state <directory>', 'state directory (journal)')
     .action(async (first: string, second: string, flags: ReleaseFlags) => {
       const [machine, path] = machineAndRackFile(first, second);
       const { nodeRelease } = await import('../../actions/node/node-release.ts');
@@ -92,24 +92,22 @@ function parseMacOption(text: string): MacAddress {
   return mac;
 }
 
-/** `serial=S64F` as the rack file has it. */
+/** Converts `serial=S64F` to rack file syntax. */
 function parseDisk(text: string): string {
   const [, key, value = ''] = /^(serial|wwid|model|transport)=(.+)$/.exec(text) ?? [];
   if (key === undefined)
-    throw new InvalidArgumentError('must be serial, wwid, model or transport with a value: serial=S64F');
+    throw new InvalidArgumentError('must be KEY=VALUE with the key serial, wwid, model or transport, e.g. serial=S64F');
   return `${key}: ${jsonText(value)}`;
 }
 
-/** The options of a command that plans, shows, asks and acts. */
+/** Adds the options of commands that show a plan, prompt and run it. */
 export const changing = (command: Command): Command =>
   serving(searching(command))
-    .option('--dry-run', 'show the plan and stop; exit code 2 when there is something to do', false)
-    .option('-y, --yes', 'do not ask before disks are written; never stands for the loss of data', false)
-    .option('--confirm <name>', 'a machine whose data may be lost (repeatable)', collect)
-    .option('--retry <step>', 'let a step start again that may have worked before (repeatable)', collect)
-    .option('--wait <minutes>', 'how long machines may take to come up; 30 when left out', parseMinutes)
-    .addOption(
-      new Option('-o, --output <format>', 'how to tell what happens').choices(['text', 'json']).default('text'),
-    )
-    .option('--no-tui', 'plain lines also on a terminal')
-    .option('--state <directory>', 'where the journal and the sealed keys are kept');
+    .option('--dry-run', 'show the plan without running it; exits with 2 if there are changes', false)
+    .option('-y, --yes', 'skip the confirmation prompt; data loss still requires --confirm', false)
+    .option('--confirm <name>', 'accept data loss on this machine (repeatable)', collect)
+    .option('--retry <step>', 're-run a non-idempotent step whose outcome is unknown (repeatable)', collect)
+    .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes)
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .option('--no-tui', 'print plain lines instead of the TUI')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)');

@@ -5,16 +5,14 @@ import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { comparing } from '../../session/rack/rack-flags.ts';
 import { changing } from './node-command.ts';
 
-/** `rackwright recover`: what to type when something died. */
+/** `rackwright recover`: diagnoses and repairs a broken cluster. */
 export const addRecoverCommand: AddCommand = (program, cli) => {
   changing(comparing(program.command('recover')))
-    .description(
-      'Says what is broken in a cluster and by what it is seen, shows the plan that mends the worst of it, and asks.',
-    )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--case <kind>', 'mend only this case, such as worker-dead, also while there is a worse one')
-    .option('--offline-volumes <reason>', 'boot a machine although volumes cannot be used meanwhile', parseReason)
-    .option('--override <check=reason>', 'go on although this check or gate fails (repeatable)', collect)
+    .description('Diagnose a broken cluster, show the evidence, and repair the most severe problem after confirmation')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--case <kind>', 'repair only this case, e.g. worker-dead, even if a more severe one exists')
+    .option('--offline-volumes <reason>', 'accept that volumes are unavailable while a machine reboots', parseReason)
+    .option('--override <check=reason>', 'override a failed check or gate, with a reason (repeatable)', collect)
     .action(async (path: string, flags: NodeAddFlags) => {
       const { recover } = await import('../../actions/node/recover.ts');
       cli.end(await recover(path, flags, cli));

@@ -4,19 +4,21 @@ import { parseReason } from '../../session/parse-options.ts';
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from './node-command.ts';
 
-/** `rackwright reset`: one machine out of the cluster, and back to maintenance mode. */
+/** `rackwright reset`: removes a node from the cluster and returns it to maintenance mode. */
 export const addResetCommand: AddCommand = (program, cli) => {
   const command = program
     .command('reset')
-    .description(
-      'Takes a machine out of Kubernetes and etcd, wipes its system disk and boots it into maintenance mode.',
+    .description('Remove a node from Kubernetes and etcd, wipe its system disk and boot it into maintenance mode')
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option(
+      '--offline-volumes <reason>',
+      'accept that volumes are unavailable until the machine is reinstalled',
+      parseReason,
     )
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--offline-volumes <reason>', 'although volumes cannot be used until it is installed again', parseReason)
     .option(
       '--dead',
-      'it is switched off for good: etcd and Kubernetes forget it, its disk stays as it is (asks for its name)',
+      'the machine is permanently off: remove it from etcd and Kubernetes without wiping its disk (prompts for its name)',
       false,
     );
   changing(command).action(async (first: string, second: string, flags: ResetFlags) => {

@@ -3,13 +3,13 @@ import type { AddCommand } from '../../session/cli.ts';
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from './node-command.ts';
 
-/** `rackwright wipe`: the way out when a machine has an old Talos on a disk, or what a failed install has left. */
+/** `rackwright wipe`: clears an old Talos installation, or the remains of a failed one, from a disk. */
 export const addWipeCommand: AddCommand = (program, cli) => {
   const command = program
     .command('wipe')
-    .description('Wipes the disk on which a machine in maintenance mode has an old Talos, so that it can be installed.')
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file', usualRackFile);
+    .description('Wipe an old Talos installation from a machine in maintenance mode, so that it can be installed')
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile);
   changing(command).action(async (first: string, second: string, flags: WipeFlags) => {
     const [machine, path] = machineAndRackFile(first, second);
     const { wipe } = await import('../../actions/node/wipe.ts');

@@ -14,7 +14,7 @@ import { runCli } from '../../run-cli.ts';
 const [aa, cc] = ['a'.repeat(64), 'c'.repeat(64)];
 const index = `entries: { cert-manager: [{ version: v9, digest: bb }, { version: v1.20.2, digest: ${aa} }] }`;
 
-/** Every image, chart and file in it is another than its project has released. */
+/** A fixture in which every image, chart and manifest differs from its upstream release. */
 async function worldWith(manifest: string, platform: object = { profile: 'full' }) {
   const world = Object.assign(new CliWorld(), {
     askHttp: async () => ({ status: 200, headers: { 'docker-content-digest': `sha256:${cc}` }, text: '' }),
@@ -28,7 +28,7 @@ async function worldWith(manifest: string, platform: object = { profile: 'full' 
   return world;
 }
 
-it('lists Flux, too, for a mirror, and asks registries and files for the digests that the catalog has not', async () => {
+it('includes Flux in the mirror list, and resolves digests that are not in the catalog', async () => {
   const world = await worldWith(readFileSync('simulator/flux-install.yaml', 'utf8'));
   expect(await runCli(['platform', 'images', '--resolve', '-o', 'json'], world)).toBe(0);
   const { items } = JSON.parse(world.said.out) as { items: Artifact[] };
@@ -45,7 +45,7 @@ it('lists Flux, too, for a mirror, and asks registries and files for the digests
   );
 });
 
-it('pins no chart, manifest or image that is not as released, unless it is trusted, and asks for nothing that goes by a commit', async () => {
+it('pins no chart, manifest or image that differs from its release unless trusted, and skips commit-pinned sources', async () => {
   const world = await worldWith(readFileSync('simulator/flux-install.yaml', 'utf8'), {
     profile: 'none',
     with: ['kamaji', 'objectstorage-controller', 'gateway-api'],
@@ -69,7 +69,7 @@ it('pins no chart, manifest or image that is not as released, unless it is trust
   expect(await runCli(['platform', 'pin'], world)).toBe(0);
 });
 
-it('does not take the installer of Cozystack for Flux', async () => {
+it('does not mistake the Cozystack installer for Flux', async () => {
   const world = await worldWith('{ apiVersion: apps/v1, kind: Deployment, metadata: { name: cozystack-operator } }');
   expect(await runCli(['platform', 'images'], world)).toBe(4);
   expect(world.said.err).toContain('is the installer of Cozystack');
@@ -85,7 +85,7 @@ it.each([
   expect(world.said.err.replaceAll(/\s+/g, ' ')).toContain(why);
 });
 
-it('refuses a rack file whose pins are gone, rather than go by tags', async () => {
+it('refuses a rack file whose pin file is missing instead of falling back to tags', async () => {
   const world = new CliWorld();
   const text = rackText({ platform: { profile: 'minimal', pins: { file: 'pins.yaml' } } });
   await world.files.writeAtomically('/work/rack.yaml', text, 0o644);

@@ -7,32 +7,34 @@ import type { AddCommand } from '../../session/cli.ts';
 import { type ListOutput, listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright platform`: the layers above Kubernetes. */
+/** `rackwright platform`: manages the layers that Flux installs on top of Kubernetes. */
 export const addPlatformCommand: AddCommand = (program, { world, end }) => {
-  const platform = program.command('platform').description('The layers above Kubernetes, as Flux installs them.');
+  const platform = program.command('platform').description('Manage the platform components that Flux installs');
   platform
     .command('render')
-    .description('Writes what Flux is to install into the repository that it follows; asks no machine.')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--to <directory>', 'the folder of your repository that flux.source.path names; printed when left out')
+    .description('Render the platform manifests into the Flux repository (offline)')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--to <directory>', 'local directory that corresponds to flux.source.path (default: print to stdout)')
     .action(async (path: string, flags: RenderFlags) => {
       const { platformRender } = await import('../../actions/platform/platform-render.ts');
       end(await platformRender(path, flags, world));
     });
   platform
     .command('push')
-    .description('Pushes what Flux is to install to the registry that it follows; asks no machine.')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--from <directory>', 'your own files, such as tenants and services, which go along')
-    .option('--prune', 'push although files of the last push are lacking: Flux removes what they made', false)
+    .description('Push the platform manifests to the OCI registry that Flux reconciles from; no machine is contacted')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--from <directory>', 'directory of additional manifests to include, such as tenants and services')
+    .option('--prune', 'push even if files from the last push are missing; Flux then deletes their resources', false)
     .action(async (path: string, flags: PushFlags) => {
       const { platformPush } = await import('../../actions/platform/platform-push.ts');
       end(await platformPush(path, flags, world));
     });
   platform
     .command('diff')
-    .description('What the rack file would add, change and remove in the cluster; exit code 2 unless nothing.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .description(
+      'Show what the rack file would add, change and remove in the cluster; exits with 2 if anything differs',
+    )
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
     .action(async (path: string, { output }: { output: ListOutput }) => {
       const { platformDiff } = await import('../../actions/platform/platform-diff.ts');
@@ -40,29 +42,31 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
     });
   platform
     .command('status')
-    .description('How each layer is, the worst first, and what it waits for; exit code 2 unless all are ready.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .description(
+      'Show the status of each layer and what it is waiting for, most severe first; exits with 2 unless all are ready',
+    )
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
-    .option('-w, --watch', 'go on, and tell what is new or has changed, until Ctrl-C', false)
+    .option('-w, --watch', 'watch for changes until Ctrl-C', false)
     .action(async (path: string, flags: PlatformStatusFlags) => {
       const { platformStatus } = await import('../../actions/platform/platform-status.ts');
       end(await platformStatus(path, flags, world));
     });
   platform
     .command('pin')
-    .description('Writes down the digest of every image and chart; exit code 2 unless all were told.')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--trust', 'also what is not as its project has released it', false)
+    .description('Pin every image and chart by digest; exits with 2 unless all were resolved')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--trust', 'also pin artifacts that differ from their upstream release', false)
     .action(async (path: string, flags: PinFlags) => {
       const { platformPin } = await import('../../actions/platform/platform-pin.ts');
       end(await platformPin(path, flags, world));
     });
   platform
     .command('images')
-    .description('Every image, chart and manifest that the platform is made of, for a mirror.')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
+    .description('List every image, chart and manifest of the platform, for mirroring')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
-    .option('--resolve', 'ask their homes for the digests that are not pinned', false)
+    .option('--resolve', 'query the upstream sources for digests that are not pinned', false)
     .action(async (path: string, flags: ImagesFlags) => {
       const { platformImages } = await import('../../actions/platform/platform-images.ts');
       end(await platformImages(path, flags, world));

@@ -32,7 +32,7 @@ describe('rackwright service new', () => {
     await world.files.writeAtomically('/work/rack.yaml', rackFile, 0o644);
   });
 
-  it('writes a folder that Flux finds by itself, and says how the service is reached', async () => {
+  it('writes a folder that Flux discovers, and prints how to reach the service', async () => {
     expect(await newTenant()).toBe(0);
     expect(await run('service new postgres orders --tenant shop --set size=20Gi --out fleet/lab')).toBe(0);
     expect(world.said.out).toContain('postgres-orders-rw:5432');
@@ -48,7 +48,7 @@ describe('rackwright service new', () => {
     expect(await world.files.readText(`${folder}/objects/objects.yaml`)).toContain('size: 20Gi\n');
   });
 
-  it('never touches a file that is there', async () => {
+  it('never overwrites a file', async () => {
     await newTenant();
     await run('service new redis cache --tenant shop --out fleet/lab');
     const before = [...world.files.contents];
@@ -67,7 +67,7 @@ describe('rackwright service new', () => {
     ['postgres orders --set replicas=3', /--set replicas: must be 1 or 2/],
     ['postgres orders --set constructor=1', /--set constructor: postgres has no such value; allowed: replicas, /],
     ['kafka events', /platform: has no kafka-operator; allowed: kafka-operator under platform\.with/],
-  ])('refuses %s with its place, and writes nothing', async (what, words) => {
+  ])('refuses %s, names the invalid argument and writes nothing', async (what, words) => {
     await newTenant();
     const before = written();
     expect(await run(`service new ${what} --tenant shop --out fleet/lab`)).toBe(4);
@@ -81,15 +81,15 @@ describe('rackwright service new', () => {
     expect(written()).toEqual([]);
   });
 
-  it('says when a kustomization.yaml of the operator does not name the folder', async () => {
+  it('warns when the user’s kustomization.yaml does not list the folder', async () => {
     await world.files.writeAtomically('/work/fleet/lab/kustomization.yaml', 'resources:\n- platform\n', 0o644);
     await newTenant();
     expect(world.said.out).toContain('add `- tenants/shop/tenant` to its resources');
   });
 
-  it('tells what can be ordered here, and what is missing for the rest', async () => {
+  it('lists the available services and what the others are missing', async () => {
     expect(await run('service list')).toBe(0);
-    expect(world.said.out).toMatch(/^postgres +replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi +nothing/m);
+    expect(world.said.out).toMatch(/^postgres +replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi +none/m);
     expect(world.said.out).toMatch(/^vm +disk=\? key=\? type=u1\.medium +kubevirt-cdi/m);
   });
 });

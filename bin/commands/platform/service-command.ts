@@ -4,28 +4,28 @@ import type { AddCommand } from '../../session/cli.ts';
 import { collectValue, listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright service`: databases, queues, virtual machines, clusters and buckets for tenants. */
+/** `rackwright service`: manages tenant services. */
 export const addServiceCommand: AddCommand = (program, { world, end }) => {
   const service = program
     .command('service')
-    .description('Databases, queues, virtual machines, clusters and buckets for tenants.');
+    .description('Manage tenant services (databases, queues, virtual machines, clusters, buckets)');
   service
     .command('new')
-    .description('Writes a service into the repository that Flux follows; asks no machine, and changes no file.')
-    .argument('<kind>', 'what it is, as `service list` tells')
-    .argument('<name>', 'what it is to be called')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .requiredOption('--tenant <tenant>', 'whose it is')
-    .option('--set <value>', 'a value of it, as size=20Gi; again for each', collectValue)
-    .option('--out <directory>', 'the folder of your repository that flux.source.path names; printed when left out')
+    .description('Generate a service in the Flux repository (offline; never overwrites files)')
+    .argument('<kind>', 'service kind (see rackwright service list)')
+    .argument('<name>', 'service name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .requiredOption('--tenant <tenant>', 'tenant that owns the service')
+    .option('--set <value>', 'set a value, e.g. size=20Gi (repeatable)', collectValue)
+    .option('--out <directory>', 'local directory that corresponds to flux.source.path (default: print to stdout)')
     .action(async (kind: string, name: string, path: string, flags: ServiceNewFlags) => {
       const { serviceNew } = await import('../../actions/platform/service-new.ts');
       end(await serviceNew(kind, name, path, flags, world));
     });
   service
     .command('list')
-    .description('What can be ordered on this rack, and with which values.')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
+    .description('List the service kinds available on this rack, and their values')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
     .action(async (path: string, flags: ServiceListFlags) => {
       const { serviceList } = await import('../../actions/platform/service-list.ts');

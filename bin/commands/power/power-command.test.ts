@@ -12,16 +12,20 @@ beforeEach(async () => {
 });
 
 describe('power', () => {
-  it('switches nothing that was not named', async () => {
-    expect(await power('off', 'rack.yaml')).toEqual({ exitCode: 4, out: '', err: 'error: name the machines\n' });
+  it('requires at least one machine name', async () => {
+    expect(await power('off', 'rack.yaml')).toEqual({
+      exitCode: 4,
+      out: '',
+      err: 'error: specify at least one machine\n',
+    });
   });
 
-  it('says of whom nobody knows a switch, and how to name one', async () => {
+  it('explains how to configure power control for a machine that has none', async () => {
     const status = await power('status', 'cp-1');
     expect(status).toMatchObject({
       exitCode: 0,
       err: '',
-      out: expect.stringMatching(/^cp-1 +unknown +nobody/m) as string,
+      out: expect.stringMatching(/^cp-1 +unknown +none/m) as string,
     });
     const { exitCode, err } = await power('identify', 'cp-1');
     expect([exitCode, err]).toEqual([4, expect.stringContaining('rackwright power login')]);

@@ -8,18 +8,16 @@ import { listOutput, parseReason } from '../../session/parse-options.ts';
 import { machinesAndRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from '../node/node-command.ts';
 
-/** `rackwright power …`: machines on and off through their management controllers. */
+/** `rackwright power`: controls machine power through BMCs or the rack file's `power` setting. */
 export const addPowerCommand: AddCommand = (program, cli) => {
   const power = program
     .command('power')
-    .description('Switches machines on and off through bmc or power of the rack file.');
+    .description('Control machine power through the bmc or power settings of the rack file');
   const add = (name: string) =>
-    power
-      .command(name)
-      .argument('[machine-or-rack-file...]', 'names in the rack file; the rack file itself comes last');
-  const state = ['--state <directory>', 'where the journal and the sealed keys are kept'] as const;
+    power.command(name).argument('[machine-or-rack-file...]', 'machine names, optionally followed by the rack file');
+  const state = ['--state <directory>', 'state directory (journal and encrypted secrets)'] as const;
   add('status')
-    .description('Tells which machines are on; exit code 1 when a switch does not answer.')
+    .description('Show the power state of machines; exits with 1 if a BMC or power switch is unreachable')
     .addOption(listOutput())
     .option(...state)
     .action(async (words: readonly string[], flags: PowerStatusFlags) => {
@@ -28,7 +26,7 @@ export const addPowerCommand: AddCommand = (program, cli) => {
     });
   const offlineVolumes = [
     '--offline-volumes <reason>',
-    'although volumes cannot be used meanwhile',
+    'accept that volumes are unavailable while the machines are off',
     parseReason,
   ] as const;
   for (const [wish, does] of wishes)
@@ -39,17 +37,20 @@ export const addPowerCommand: AddCommand = (program, cli) => {
         cli.end(await run(wish, ...named(words, command), flags, cli));
       });
   add('identify')
-    .description('Lets the lamps of machines blink, for whoever stands before the rack.')
-    .option('--off', 'let them stop', false)
+    .description('Blink the identify LED of machines')
+    .option('--off', 'turn the LED off', false)
     .option(...state)
     .action(async (words: readonly string[], flags: IdentifyFlags, command: Command) => {
       const { powerIdentify } = await import('../../actions/power/power-identify.ts');
       cli.end(await powerIdentify(...named(words, command), flags, cli.world));
     });
   add('login')
-    .description('Seals who may switch these machines, or all that have no login of their own.')
-    .requiredOption('--user <name>', 'of the management controllers (required)')
-    .requiredOption('--password-file <path>', 'its first line is the password; may be removed afterwards (required)')
+    .description('Store BMC credentials (encrypted) for the given machines, or as the default for all')
+    .requiredOption('--user <name>', 'BMC user name (required)')
+    .requiredOption(
+      '--password-file <path>',
+      'file whose first line is the password; can be deleted afterwards (required)',
+    )
     .option(...state)
     .action(async (words: readonly string[], flags: LoginFlags) => {
       const { powerLogin } = await import('../../actions/power/power-login.ts');
@@ -58,14 +59,14 @@ export const addPowerCommand: AddCommand = (program, cli) => {
 };
 
 const wishes = [
-  ['on', 'Switches machines on, one after another on each power feed.'],
-  ['off', 'Switches machines off; members of a cluster only while the others can do without them.'],
-  ['cycle', 'Switches machines off, and on again when they have rested.'],
+  ['on', 'Power on machines, one at a time per power feed'],
+  ['off', 'Power off machines; cluster members only if the remaining nodes can tolerate it'],
+  ['cycle', 'Power off machines, wait, and power them on again'],
 ] as const;
 
-/** Nothing is switched that was not named. */
+/** Splits the arguments and requires at least one machine, so that power commands never default to all. */
 function named(words: readonly string[], command: Command) {
   const [machines, rackFile] = machinesAndRackFile(words);
-  if (machines.length === 0) command.error('error: name the machines');
+  if (machines.length === 0) command.error('error: specify at least one machine');
   return [machines, rackFile] as const;
 }

@@ -4,13 +4,13 @@ import { collectGate } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from '../node/node-command.ts';
 
-/** `rackwright rack off|on`: all machines of a rack, in the right order. */
+/** `rackwright rack off|on`: powers a whole rack off or on in dependency order. */
 export const addRackCommand: AddCommand = (program, cli) => {
-  const rack = program.command('rack').description('A whole rack off, and on again.');
+  const rack = program.command('rack').description('Shut down or start up a whole rack');
   for (const [wish, does] of wishes)
-    changing(rack.command(wish).argument('[rack-file]', 'the rack file', usualRackFile))
+    changing(rack.command(wish).argument('[rack-file]', 'path to the rack file', usualRackFile))
       .description(does)
-      .option('--override <gate=reason>', 'go on against a gate of the plan (repeatable)', collectGate)
+      .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate)
       .action(async (path: string, flags: RackPowerFlags) => {
         const { rackPower } = await import('../../actions/power/rack-power.ts');
         cli.end(await rackPower(wish, path, flags, cli));
@@ -18,6 +18,6 @@ export const addRackCommand: AddCommand = (program, cli) => {
 };
 
 const wishes = [
-  ['off', 'Backs up etcd, lets go of all volumes, and switches off the workers, then the control planes.'],
-  ['on', 'Switches on the control planes, then the workers, and lets pods come when their nodes are back.'],
+  ['off', 'Back up etcd, release all volumes, and power off the workers, then the control planes'],
+  ['on', 'Power on the control planes, then the workers, and uncordon nodes once they are back'],
 ] as const;

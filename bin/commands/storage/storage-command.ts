@@ -9,34 +9,36 @@ import { collect, listOutput, parseMinutes } from '../../session/parse-options.t
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { changing } from '../node/node-command.ts';
 
-/** `rackwright storage apply|wipe|repair|disks|status`: the volumes of a cluster, the pools that they are in, and the disks below. */
+/** `rackwright storage apply|wipe|repair|disks|status`: manages volumes, storage pools and their disks. */
 export const addStorageCommand: AddCommand = (program, cli) => {
   const { world, end } = cli;
-  const storage = program.command('storage').description('Volumes of LINSTOR, and the disks that they are on.');
+  const storage = program.command('storage').description('Manage LINSTOR storage pools, volumes and disks');
   changing(storage.command('apply'))
-    .description('Makes the pools that the rack file names under storage, and tries a volume. Wipes no disk.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--machine <name>', 'only this machine (repeatable)', collect)
+    .description('Create the storage pools defined in the rack file and test a volume; never wipes a disk')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--machine <name>', 'limit to this machine (repeatable)', collect)
     .action(async (path: string, flags: StorageApplyFlags) => {
       const { storageApply } = await import('../../actions/storage/storage-apply.ts');
       end(await storageApply(path, flags, cli));
     });
   changing(storage.command('wipe'))
-    .description(
-      'Takes apart what is left of earlier owners on the disks that the rack file names under storage, and wipes them.',
-    )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--machine <name>', 'only this machine (repeatable)', collect)
+    .description('Tear down leftover storage layouts on the storage disks of the rack file, and wipe them')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--machine <name>', 'limit to this machine (repeatable)', collect)
     .action(async (path: string, flags: StorageWipeFlags) => {
       const { storageWipe } = await import('../../actions/storage/storage-wipe.ts');
       end(await storageWipe(path, flags, cli));
     });
   changing(storage.command('repair'))
-    .description('Connects copies again, restarts a resync that stands still, and makes copies that volumes lack.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--discard <machine/volume>', 'after a split brain: lose what only this copy has', parsePlace)
+    .description('Reconnect replicas, restart stalled resyncs and create missing replicas')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option(
+      '--discard <machine/volume>',
+      'resolve a split brain by discarding the data that only this replica has',
+      parsePlace,
+    )
     .addOption(
-      new Option('--give-up <machine/pool>', 'after a disk has died: delete the copies in this pool')
+      new Option('--give-up <machine/pool>', 'delete the replicas in this pool after a disk failure')
         .argParser(parsePlace)
         .conflicts('discard'),
     )
@@ -46,9 +48,9 @@ export const addStorageCommand: AddCommand = (program, cli) => {
     });
   storage
     .command('disks')
-    .description('Serial numbers, temperature and health of all disks; exit code 2 when one of them needs care.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--machine <name>', 'only this machine (repeatable)', collect)
+    .description('Show the serial number, temperature and health of all disks; exits with 2 if any needs attention')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--machine <name>', 'limit to this machine (repeatable)', collect)
     .addOption(listOutput())
     .action(async (path: string, flags: StorageDisksFlags) => {
       const { storageDisks } = await import('../../actions/storage/storage-disks.ts');
@@ -56,10 +58,10 @@ export const addStorageCommand: AddCommand = (program, cli) => {
     });
   storage
     .command('status')
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
-    .description('Nodes, pools and volumes of LINSTOR, the worst first; exit code 2 when one of them needs care.')
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
-    .option('--over <minutes>', 'look twice, so far apart, to say when pools will be full', parseMinutes)
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
+    .description('Show LINSTOR nodes, pools and volumes, most severe first; exits with 2 if any needs attention')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option('--over <minutes>', 'take two samples this far apart to estimate when pools will be full', parseMinutes)
     .addOption(listOutput())
     .action(async (path: string, flags: StorageFlags) => {
       const { storageStatus } = await import('../../actions/storage/storage-status.ts');
@@ -69,7 +71,6 @@ export const addStorageCommand: AddCommand = (program, cli) => {
 
 function parsePlace(text: string): readonly [string, string] {
   const [machine, name, more] = text.split('/');
-  if (!machine || !name || more !== undefined)
-    throw new InvalidArgumentError('It has to be a machine, a slash and a name.');
+  if (!machine || !name || more !== undefined) throw new InvalidArgumentError('must be MACHINE/NAME');
   return [machine, name];
 }

@@ -3,18 +3,18 @@ import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright check upgrade`: whether machines may go down now. */
+/** `rackwright check upgrade`: reports whether machines can be taken down now. */
 export const addCheckCommand: AddCommand = (program, { world, end }) => {
   program
     .command('check')
-    .description('Asks what an operation would ask, and changes nothing.')
+    .description('Evaluate the gates of an operation without running it')
     .command('upgrade')
     .description(
-      'All gates of an upgrade for all machines, the worst first; exit code 0 when each machine may go down.',
+      'Evaluate all upgrade gates for all machines, most severe first; exits with 0 if every machine can be taken down',
     )
-    .argument('[rack-file]', 'the rack file of the cluster', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
     .addOption(listOutput())
-    .option('--state <directory>', 'where the journal and the sealed keys are kept')
+    .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (rackPath: string, flags: CheckFlags) => {
       const { checkUpgradeNow } = await import('../../actions/upgrade/check-upgrade.ts');
       end(await checkUpgradeNow(rackPath, flags, world));

@@ -3,7 +3,7 @@ import type { AddCommand } from '../../session/cli.ts';
 import { parseReason } from '../../session/parse-options.ts';
 import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
 
-/** `rackwright pause|resume|abort|lock|unlock`: tells whoever works on a rack, from another terminal. */
+/** `rackwright pause|resume|abort|lock|unlock`: sends a control request to a rack's run from another terminal. */
 export const addOrderCommands: AddCommand = (program, { world, end }) => {
   const give = async (path: string, order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock', flags: OrderFlags) => {
     const { tellRuns } = await import('../../actions/upgrade/give-order.ts');
@@ -13,30 +13,31 @@ export const addOrderCommands: AddCommand = (program, { world, end }) => {
     program
       .command(name)
       .description(about)
-      .argument('[rack-file]', 'the rack file of the run', usualRackFile)
-      .option('--state <directory>', 'where the journal is kept')
+      .argument('[rack-file]', 'path to the rack file', usualRackFile)
+      .option('--state <directory>', 'state directory (journal)')
       .action((path: string, flags: OrderFlags) => give(path, name, flags));
-  forRun(
-    'pause',
-    'Lets the run on a rack begin nothing new until rackwright resume; machines under way are brought to their end.',
-  ).option('--reason <text>', 'what others are shown', parseReason);
-  forRun('resume', 'Lets a paused run go on.');
-  forRun('abort', 'Ends the run on a rack at its next safe point, as Ctrl-C in its terminal does.');
+  forRun('pause', 'Pause operations on a rack until rackwright resume; machines in progress finish first').option(
+    '--reason <text>',
+    'reason shown to other operators',
+    parseReason,
+  );
+  forRun('resume', 'Resume paused operations');
+  forRun('abort', 'Stop the active run at its next safe point, like Ctrl-C in its terminal');
   const forMachine = (name: 'lock' | 'unlock', about: string) =>
     program
       .command(name)
       .description(about)
-      .argument('<machine>', 'its name in the rack file')
-      .argument('[rack-file]', 'the rack file', usualRackFile)
-      .option('--state <directory>', 'where the journal is kept')
+      .argument('<machine>', 'machine name')
+      .argument('[rack-file]', 'path to the rack file', usualRackFile)
+      .option('--state <directory>', 'state directory (journal)')
       .action((first: string, second: string, flags: OrderFlags) => {
         const [machine, path] = machineAndRackFile(first, second);
         return give(path, name, { ...flags, machine });
       });
-  forMachine('lock', 'Keeps all operations off a machine until rackwright unlock.').requiredOption(
+  forMachine('lock', 'Exclude a machine from all operations until rackwright unlock').requiredOption(
     '--reason <text>',
-    'what others are shown (required)',
+    'reason shown to other operators (required)',
     parseReason,
   );
-  forMachine('unlock', 'Lets operations touch a machine again.');
+  forMachine('unlock', 'Allow operations on a locked machine again');
 };

@@ -4,16 +4,19 @@ import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-
 import { changing } from '../node/node-command.ts';
 import { allowanceOptions } from './upgrade-options.ts';
 
-/** `rackwright rollback`: one machine back to the system that it had before its upgrade. */
+/** `rackwright rollback`: rolls a machine back to its previous Talos version. */
 export const addRollbackCommand: AddCommand = (program, cli) => {
   const command = program
     .command('rollback')
     .description(
-      'Boots the other system of a machine and waits until it is healthy; or makes the one that runs the one that it boots.',
+      'Roll a machine back to its previous Talos version and wait until it is healthy, or make the running version the boot default',
     )
-    .argument('<machine>', 'its name in the rack file')
-    .argument('[rack-file]', 'the rack file', usualRackFile)
-    .option('--boot-menu', 'it has not come back: cycle its power, and pick its old system over its serial console');
+    .argument('<machine>', 'machine name')
+    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .option(
+      '--boot-menu',
+      'for a machine that did not come back: power-cycle it and select the previous boot entry over the serial console',
+    );
   for (const option of allowanceOptions()) command.addOption(option);
   changing(command).action(async (first: string, second: string, flags: RollbackFlags) => {
     const [machine, path] = machineAndRackFile(first, second);

@@ -3,14 +3,12 @@ import type { AddCommand } from '../../session/cli.ts';
 import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
 import { upgradeOptions } from './upgrade-options.ts';
 
-/** `rackwright upgrade`: the machines of a cluster to what the rack file says of them, one after another. */
+/** `rackwright upgrade`: performs a rolling upgrade to the state in the rack file. */
 export const addUpgradeCommand: AddCommand = (program, cli) => {
   const command = program
     .command('upgrade')
-    .description(
-      'Brings the machines of a cluster to what the rack file says of them, one after another: first their Talos, then Kubernetes, then their settings.',
-    )
-    .argument('[rack-file]', 'the rack file, with what is to change', usualRackFile);
+    .description('Upgrade a cluster to match the rack file, node by node: Talos, then Kubernetes, then machine configs')
+    .argument('[rack-file]', 'path to the rack file with the desired versions and config', usualRackFile);
   for (const option of upgradeOptions()) command.addOption(option);
   command.action(async (path: string, flags: UpgradeFlags) => {
     const { upgrade } = await import('../../actions/upgrade/upgrade.ts');

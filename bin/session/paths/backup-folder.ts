@@ -3,7 +3,7 @@ import { backupsIn } from '../../../agent/index.ts';
 import type { RackPlace } from '../rack/read-rack-place.ts';
 import type { World } from '../world.ts';
 
-/** The folder of backups that was typed; that of the rack when none was. */
+/** Returns the backup folder given on the command line, or the rack's default. */
 export const backupFolderOf = (
   { stateDirectory }: Pick<RackPlace, 'stateDirectory'>,
   typed: string | undefined,

@@ -1,6 +1,9 @@
 import { join } from 'node:path';
 
-/** Where fetched images live, for all racks: the XDG cache directory. They can be fetched again. */
+/**
+ * Returns the image cache shared by all racks. It is in the XDG cache directory, because images can be downloaded
+ * again.
+ */
 export function assetCacheOf(env: Readonly<Record<string, string | undefined>>): string {
   return join(env['XDG_CACHE_HOME'] ?? join(env['HOME'] ?? '/root', '.cache'), 'rackwright', 'assets');
 }

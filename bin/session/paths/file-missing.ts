@@ -1,10 +1,10 @@
 import { defineFault } from '../../../core/fault.ts';
 
-/** A file that was named on the command line. */
+/** A file named on the command line does not exist. */
 export const fileMissing = defineFault<{ path: string }>('bin/file-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is no file ${path}`,
+  title: ({ path }) => `File ${path} not found`,
   state: () => 'Nothing was started.',
-  remedy: () => 'Give the path of a file that is there.',
+  remedy: () => 'Check the path and retry.',
 });

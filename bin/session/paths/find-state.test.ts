@@ -6,7 +6,7 @@ import { findState } from './find-state.ts';
 const rackFile = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
 const home = '/state/rackwright';
 
-describe('the folder of a rack', () => {
+describe('the state directory of a rack', () => {
   let world: CliWorld;
   const find = async (text: string, state?: string) => {
     await world.files.writeAtomically('/work/rack.yaml', text, 0o644);
@@ -17,11 +17,11 @@ describe('the folder of a rack', () => {
     world = Object.assign(new CliWorld(), { env: { XDG_STATE_HOME: '/state' } });
   });
 
-  it('is found while somebody is in the middle of changing the rack file', async () => {
+  it('is found while the rack file is being edited', async () => {
     expect(await find(`${rackFile}\nmachines:\n  - name: [half`)).toBe(`${home}/rack-7`);
   });
 
-  it('is that of the whole document, however it is written', async () => {
+  it('follows the top-level name in any YAML style', async () => {
     expect(await find(`---\n${rackFile}`)).toBe(`${home}/rack-7`);
     expect(await find(rackFile.replace('name: rack-7', "name: 'quoted'"))).toBe(`${home}/quoted`);
     expect(await find(rackFile.replace('name: rack-7', '"name": quoted'))).toBe(`${home}/quoted`);
@@ -34,7 +34,7 @@ describe('the folder of a rack', () => {
     await expect(findState('elsewhere.yaml', {}, world)).rejects.toMatchObject({ exitCode: 4 });
   });
 
-  it('is the one that was named, whatever the rack file says', async () => {
+  it('is the one given by --state, regardless of the rack file', async () => {
     expect(await find('', 'here')).toBe('/work/here');
   });
 });

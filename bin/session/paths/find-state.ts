@@ -3,8 +3,9 @@ import type { World } from '../world.ts';
 import { stateDirectoryOf } from './state-paths.ts';
 
 /**
- * The folder in which a rack's journal and events are kept, for commands that need nothing else of its rack file. They answer at
- * once, also while somebody is in the middle of changing the file. Faults of `readRackPlace` when its name is not plain to see.
+ * Finds a rack's state directory for commands that need nothing else from the rack file. It avoids a full parse, so it
+ * is fast and works while the file is being edited. Throws the faults of `readRackPlace` if a full parse is needed and
+ * fails.
  */
 export async function findState(path: string, flags: { readonly state?: string }, world: World): Promise<string> {
   return resolve(
@@ -13,7 +14,9 @@ export async function findState(path: string, flags: { readonly state?: string }
   );
 }
 
-/** The name of the rack in a rack file, by which the files that open its cluster are called, too. Faults as of `findState`. */
+/**
+ * Finds the rack's name, after which its kubeconfig and talosconfig are named. Throws the same faults as `findState`.
+ */
 export async function findName(path: string, flags: { readonly state?: string }, world: World): Promise<string> {
   const name = nameIn((await world.files.readText(resolve(world.workingDirectory, path))) ?? '');
   if (name !== undefined) return name;
@@ -22,8 +25,8 @@ export async function findName(path: string, flags: { readonly state?: string },
 }
 
 /**
- * The name in a rack file that says it in the usual way. What begins a line of YAML is a key of the whole document, unless the
- * document is in braces or one of several.
+ * Extracts the name from a conventionally formatted rack file. An unindented key is a top-level key unless the file
+ * uses flow style or has several documents; those cases return `undefined`.
  */
 function nameIn(text: string): string | undefined {
   const lines = text.split('\n');

@@ -2,7 +2,7 @@ import { type ClusterSecrets, clusterSecrets } from '../../../rack/index.ts';
 import type { RackPlace } from '../rack/read-rack-place.ts';
 import type { World } from '../world.ts';
 
-/** The sealed keys of a rack. */
+/** Opens the rack's encrypted cluster secrets. */
 export const secretsAt = (
   { stateDirectory, identityPath }: Pick<RackPlace, 'stateDirectory' | 'identityPath'>,
   { files, clock, random }: World,

@@ -2,22 +2,22 @@ import { join } from 'node:path';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Where a rack's journal and sealed keys live: XDG base directories, one folder a rack. */
+/** Returns the directory of a rack's journal and encrypted secrets, under the XDG state directory. */
 export function stateDirectoryOf(rack: string, env: Environment): string {
   const home = env['HOME'] ?? '/root';
   return join(env['XDG_STATE_HOME'] ?? join(home, '.local', 'state'), 'rackwright', rack);
 }
 
-/** No rack has this name, which is no DNS label: what was seen without a rack file is kept there. */
+/** State directory name for machines discovered without a rack file. It is not a DNS label, so no rack can have it. */
 export const withoutRack = '_machines';
 
-/** The age identity that opens the sealed keys: that of SOPS when it is set, else our own. */
+/** Returns the path of the age identity that decrypts the secrets: SOPS_AGE_KEY_FILE if set, else Rackwright's own. */
 export function identityPathOf(env: Environment): string {
   const home = env['HOME'] ?? '/root';
   return env['SOPS_AGE_KEY_FILE'] ?? join(env['XDG_CONFIG_HOME'] ?? join(home, '.config'), 'rackwright', 'age.key');
 }
 
-/** The file that kubectl or talosctl reads when nobody names one: the first of KUBECONFIG, or TALOSCONFIG. */
+/** Returns the default config path of kubectl (first entry of KUBECONFIG) or talosctl (TALOSCONFIG). */
 export function personalConfigOf(what: 'kubeconfig' | 'talosconfig', env: Environment): string {
   const home = env['HOME'] ?? '/root';
   if (what === 'talosconfig') return env['TALOSCONFIG'] ?? join(home, '.talos', 'config');

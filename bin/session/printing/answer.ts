@@ -4,7 +4,7 @@ import type { World } from '../world.ts';
 import { lookOf } from './print-lines.ts';
 import { renderCause } from './render-cause.ts';
 
-/** A command that answers and has no run to show: data goes to standard output, a fault to standard error. */
+/** Runs a command that has no plan to display. Data goes to stdout; a fault goes to stderr and sets the exit code. */
 export async function answer(
   world: Pick<World, 'err' | 'env' | 'talk'>,
   work: () => Promise<ExitCode>,

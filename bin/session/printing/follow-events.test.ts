@@ -26,7 +26,7 @@ function site(isAlive: () => boolean) {
 }
 
 describe('followEvents', () => {
-  it('tells the last run from its beginning, then each event as it comes, and ends with the run', async () => {
+  it('yields the last run from its start, then new events, and ends with the run', async () => {
     const { files, follow } = site(() => true);
     const log = await recordEvents('/state', files);
     for (const event of [started('first'), finished, started('second'), done('a')]) log.note(event);
@@ -42,7 +42,7 @@ describe('followEvents', () => {
     expect(seen).toEqual(['second', 'step.done', 'step.done', 'run.finished']);
   });
 
-  it('tells a run that has ended, and does not wait for another', async () => {
+  it('yields a finished run without waiting for another', async () => {
     const { files, follow } = site(() => false);
     const log = await recordEvents('/state', files);
     for (const event of [started('only'), done('a'), finished]) log.note(event);
@@ -50,7 +50,7 @@ describe('followEvents', () => {
     expect(await Array.fromAsync(follow())).toHaveLength(3);
   });
 
-  it('ends when whoever wrote was killed, having told all that was written', async () => {
+  it('yields all events and ends when the writer was killed', async () => {
     let isAlive = true;
     const { files, follow } = site(() => isAlive);
     const log = await recordEvents('/state', files);
@@ -67,7 +67,7 @@ describe('followEvents', () => {
     expect(seen.map(({ type }) => type)).toEqual(['run.started', 'step.done']);
   });
 
-  it('passes over half a line that a crash left, and says nothing of a rack that never ran', async () => {
+  it('skips a partial line left by a crash, and yields nothing for a rack without runs', async () => {
     const nothing = site(() => false);
     expect(await Array.fromAsync(nothing.follow())).toEqual([]);
     const { files, follow } = site(() => false);
@@ -78,7 +78,7 @@ describe('followEvents', () => {
     expect((await Array.fromAsync(follow()))[0]).toMatchObject({ command: 'again' });
   });
 
-  it('goes on over more than one read, and with a log that was begun anew', async () => {
+  it('continues across several reads and after the log is rewritten', async () => {
     const { files, follow, leave } = site(() => true);
     const long = 'x'.repeat(700_000);
     for (const event of [started('long'), done(long), done(long)]) {
@@ -95,7 +95,7 @@ describe('followEvents', () => {
 });
 
 describe('recordEvents', () => {
-  it('does not grow with what strangers do, and whoever looks on is told what the run did, once', async () => {
+  it('stays bounded under traffic from unknown machines, and yields each run event once', async () => {
     const { files, follow } = site(() => true);
     const log = await recordEvents('/state', files, 10_000);
     const timed = (event: StampedEvent, second: number) => ({ ...event, at: new Date(second * 1000).toISOString() });
@@ -118,7 +118,7 @@ describe('recordEvents', () => {
     expect(largest).toBeLessThanOrEqual(10_000);
   });
 
-  it('is given up without a word when the disk is full: the run goes on', async () => {
+  it('is dropped silently when the disk is full, so that the run continues', async () => {
     const files = new MemoryFiles();
     files.appendDurably = () => Promise.reject(new Error('no space left on device'));
     const log = await recordEvents('/state', files);

@@ -9,14 +9,14 @@ export interface FollowEvents {
   readonly path: string;
   readonly files: Pick<Files, 'open'>;
   readonly clock: Pick<Clock, 'sleep'>;
-  /** Whether somebody is at work who may write more. */
+  /** Whether a process is running that may write more events. */
   readonly isAlive: () => Promise<boolean>;
   readonly signal: AbortSignal;
 }
 
 /**
- * The events of the last run in a log, from its beginning: those that are there, and then each that comes, until the run
- * says that it is finished. Ends too when nobody writes any more, and when the signal aborts.
+ * Yields the events of the last run in a log from its start, then follows the log. Ends when the run finishes, the
+ * writer is gone or the signal aborts.
  */
 export async function* followEvents({
   path,
@@ -29,12 +29,14 @@ export async function* followEvents({
   let rest = new Uint8Array();
   let begun: StampedEvent[] = [];
   let isCaughtUp = false;
-  /** The run that is told, and until when it had been when its log was written anew, with what it had done before. */
+  /**
+   * The run being followed and the time of its last yielded event, used to skip duplicates after the log is rewritten.
+   */
   let run = '';
   let last = '';
   let toldUntil = '';
   while (!signal.aborted) {
-    // Asked before reading: whoever has ended by now has written all there is.
+    // Check before reading: a writer that has exited by now has already written everything.
     const wasAlive = await isAlive();
     const added = await readFrom(path, offset, files);
     if (added === undefined) {
@@ -70,7 +72,7 @@ export async function* followEvents({
   }
 }
 
-/** What stands in the file from there on, at most a chunk; `undefined` when the file is shorter than that. */
+/** Reads up to one chunk from the offset. Returns `undefined` if the file is shorter than the offset. */
 async function readFrom(path: string, offset: number, files: Pick<Files, 'open'>): Promise<Uint8Array | undefined> {
   const file = await files.open(path);
   if (file === undefined) return offset === 0 ? new Uint8Array() : undefined;
@@ -82,14 +84,14 @@ async function readFrom(path: string, offset: number, files: Pick<Files, 'open'>
   }
 }
 
-/** The events in the text of a log, run after run. */
+/** Parses the events of all runs in a log. */
 export function parseEvents(text: string): StampedEvent[] {
   return text.split('\n').flatMap((line) => {
     if (line === '') return [];
     try {
       return [JSON.parse(line) as StampedEvent];
     } catch {
-      // Half a line, left by a crash, with the next run's first event behind it.
+      // Skip a partial line left by a crash.
       return [];
     }
   });

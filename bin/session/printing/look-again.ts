@@ -1,12 +1,11 @@
 import { seconds } from '../../../core/values/millis.ts';
 import type { World } from '../world.ts';
 
-/** How often a list is looked at again with `-w`. kubectl is told of changes by its server; here nobody tells. */
+/** Poll interval of `--watch`. Unlike for kubectl, there is no server that pushes changes. */
 const pause = seconds(5);
 
 /**
- * Prints the parts of a list, and then again each that is new or has changed, as `kubectl get -w` does, until the operator leaves.
- * One that is gone is not told.
+ * Prints a list, then each new or changed item, like `kubectl get -w`, until interrupted. Deletions are not reported.
  */
 export async function lookAgain(world: World, look: () => Promise<readonly string[]>): Promise<void> {
   const leaving = new AbortController();

@@ -1,6 +1,6 @@
 import type { EtcdBackup } from '../../../agent/index.ts';
 
-/** Members of etcd as people call them; one that never started has only its id. */
+/** Lists etcd members by name. A member that never started has only an ID. */
 export const memberNames = (members: EtcdBackup['members']): string =>
   members
     .map(({ name, id }) => name || id)

@@ -4,9 +4,9 @@ import type { ListOutput } from '../parse-options.ts';
 import type { World } from '../world.ts';
 import { lookOf } from './print-lines.ts';
 
-/** A list as every command shows one. */
+/** A list in the form shared by all list commands. */
 export interface Listing<Item> {
-  /** Of the document that JSON and YAML give, such as `CertificateList`. */
+  /** The `kind` of the JSON or YAML document, such as `CertificateList`. */
   readonly kind: string;
   readonly items: readonly Item[];
   /** `-o name`: kind and name, as kubectl prints them. */
@@ -20,7 +20,7 @@ interface Column<Item> {
   readonly isWide?: true;
 }
 
-/** Data goes to standard output, in the form that was asked for. */
+/** Prints the list to stdout in the requested format. */
 export async function printListing<Item>(
   listing: Listing<Item>,
   output: ListOutput,
@@ -32,7 +32,7 @@ export async function printListing<Item>(
   else for (const line of await partsOf(listing, output, world)) world.out.write(`${line}\n`);
 }
 
-/** The same in parts that can be told one by one: a line each, or a document. */
+/** Renders the list as separately printable parts: one line or document per item. */
 export async function partsOf<Item>(
   { items, nameOf, columns }: Omit<Listing<Item>, 'kind'>,
   output: ListOutput,

@@ -1,3 +1,3 @@
-/** An argument as a shell takes it, so that the command line shown can be copied. */
+/** Shell-quotes an argument, so that a displayed command line can be copied. */
 export const quoteArgument = (argument: string): string =>
   /^[\w@%+=:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", `'\\''`)}'`;

@@ -1,4 +1,4 @@
-/** What lies behind a fault, for `--verbose`: each cause with where it arose. */
+/** Renders a fault's chain of causes with stack traces, for `--verbose`. */
 export function renderCause(fault: Error): readonly string[] {
   const lines: string[] = [];
   for (let { cause } = fault; cause instanceof Error; { cause } = cause)

@@ -17,8 +17,9 @@ import type { CollectFlags } from './rack-flags.ts';
 import { readRackPlace } from './read-rack-place.ts';
 
 /**
- * Looks at the machines that are known, named or found, keeps what it saw, and tells it. Without a rack file, machines
- * that are configured do not say who they are. While another process works on the rack its inventory is read only.
+ * Inspects the configured and discovered machines, saves the inventory and returns a report. Without a rack file,
+ * machines that are already configured cannot be identified. The inventory is not saved while another process holds the
+ * rack lock.
  */
 export async function collectMachines(
   path: string | undefined,
@@ -69,7 +70,7 @@ async function lockIfFree(directory: string, world: World): Promise<{ release():
     return await world.lock(directory);
   } catch (thrown) {
     if (!(thrown instanceof Fault) || thrown.code !== 'platform/held-by-another') throw thrown;
-    world.err.write(`${thrown.message}; what is seen now is shown and not kept.\n`);
+    world.err.write(`${thrown.message}; the results are shown but not saved.\n`);
     return undefined;
   }
 }

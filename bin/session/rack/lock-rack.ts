@@ -4,15 +4,15 @@ import type { World } from '../world.ts';
 
 type Lock = Awaited<ReturnType<World['lock']>>;
 
-/** It ends what it does at once; a machine that is being answered may take a while. */
+/** How long to wait for the agent to release the lock. It stops at once, but a boot in progress may take a while. */
 const patience = minutes(1);
 
-/** Names the process that is the agent of a rack: only that one is ever told to leave. */
+/** The file with the agent's PID. Only that process is ever asked to release the lock. */
 const markIn = (stateDirectory: string) => `${stateDirectory}/agent.pid`;
 
 /**
- * Makes this process the one that works on a rack. `rackwright agent` steps aside for it, and comes back by itself; whoever else is there is the fault
- * `platform/held-by-another`.
+ * Acquires the rack lock. `rackwright agent` is asked to yield and resumes on its own afterwards; any other holder
+ * causes `platform/held-by-another`.
  */
 export async function lockRack(stateDirectory: string, world: World): Promise<Lock> {
   const since = world.clock.monotonic();
@@ -24,7 +24,7 @@ export async function lockRack(stateDirectory: string, world: World): Promise<Lo
       if (!isHeld || world.clock.monotonic() - since > patience) throw thrown;
       const pid = await world.writerOf(stateDirectory);
       const agent = await world.files.readText(markIn(stateDirectory));
-      // It may have left since.
+      // The holder may have exited in the meantime.
       if (pid !== undefined && String(pid) !== agent) throw thrown;
       if (!isTold && pid !== undefined) {
         isTold = true;
@@ -36,7 +36,7 @@ export async function lockRack(stateDirectory: string, world: World): Promise<Lo
   }
 }
 
-/** The same for the agent itself, which waits for others and sends nobody away. */
+/** Acquires the rack lock for the agent, which never preempts another holder. */
 export async function lockAsAgent(stateDirectory: string, world: World): Promise<Lock> {
   const lock = await world.lock(stateDirectory);
   const own = await world.writerOf(stateDirectory);
@@ -44,7 +44,7 @@ export async function lockAsAgent(stateDirectory: string, world: World): Promise
   return lock;
 }
 
-/** The process that changes a rack now; the agent changes nothing, and does not count. */
+/** Returns the PID of the process that is changing the rack. The agent changes nothing and is ignored. */
 export async function workerOn(stateDirectory: string, world: World): Promise<number | undefined> {
   const pid = await world.writerOf(stateDirectory);
   return String(pid) === (await world.files.readText(markIn(stateDirectory))) ? undefined : pid;

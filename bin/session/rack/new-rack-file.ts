@@ -8,12 +8,12 @@ import type { World } from '../world.ts';
 const rackFileThere = defineFault<{ path: string }>('bin/rack-file-there', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ path }) => `There is a file ${path} already`,
-  state: () => 'It was not touched.',
-  remedy: () => 'Give another file name: what is there is never overwritten.',
+  title: ({ path }) => `File ${path} already exists`,
+  state: () => 'The file was not changed.',
+  remedy: () => 'Choose another file name. Existing files are never overwritten.',
 });
 
-/** What is known of a rack before there is a file for it. */
+/** The flags that seed a new rack file. */
 export interface StarterFlags {
   readonly name: string;
   readonly talos: string;
@@ -22,17 +22,17 @@ export interface StarterFlags {
   readonly flux?: string;
 }
 
-/** The options of a command that writes a rack file to begin with. */
+/** Adds the options of commands that write a starter rack file. */
 export const starting = (command: Command): Command =>
   command
-    .argument('[rack-file]', 'the file to write; one that is there is never overwritten', 'rack.yaml')
-    .option('--name <name>', 'name of the cluster', 'rack-1')
-    .option('--talos <version>', 'Talos release', 'v1.13.9')
-    .option('--kubernetes <version>', 'Kubernetes release', 'v1.34.1')
-    .option('--vip <address>', 'a free address for the Kubernetes API, in the network of the machines', parseAddress)
-    .option('--flux <url>', 'what Flux installs the remaining layers from: a git repository, or oci://…');
+    .argument('[rack-file]', 'rack file to create; never overwritten', 'rack.yaml')
+    .option('--name <name>', 'cluster name', 'rack-1')
+    .option('--talos <version>', 'Talos version', 'v1.13.9')
+    .option('--kubernetes <version>', 'Kubernetes version', 'v1.34.1')
+    .option('--vip <address>', "control plane VIP: an unused address in the machines' subnet", parseAddress)
+    .option('--flux <url>', 'Flux source for the remaining layers: a git URL or oci://…');
 
-/** Where the new file goes. Fault `bin/rack-file-there`. */
+/** Resolves the path of a new rack file. Throws `bin/rack-file-there` if it exists. */
 export async function newRackFile(path: string, { files, workingDirectory }: World): Promise<string> {
   const file = resolve(workingDirectory, path);
   if ((await files.mode(file)) !== undefined) throw rackFileThere({ path });

@@ -5,8 +5,8 @@ import { heldByAnother } from '../../adapters/platform-faults.ts';
 import { runCli } from '../../run-cli.ts';
 import type { World } from '../world.ts';
 
-/** `up` while somebody else is at work: it begins, and ends with a fault that has a cause. */
-describe('how much a command on a rack tells', () => {
+/** Runs `up` while another process holds the lock, so that it starts and then fails with a fault that has a cause. */
+describe('the verbosity of a rack command', () => {
   let world: World;
   let said: CliWorld['said'];
   const up = async (...flags: string[]) => {
@@ -24,20 +24,20 @@ describe('how much a command on a rack tells', () => {
     await world.files.writeAtomically('/work/rack.yaml', readFileSync('examples/three-nodes/rack.yaml', 'utf8'), 0o644);
   });
 
-  it('is what happens and how it ended', async () => {
+  it('shows progress and the outcome by default', async () => {
     const { all } = await up();
     expect(all).toContain('rackwright up rack.yaml');
     expect(all).toContain('Process 4711 is working');
     expect(all).not.toContain('EEXIST');
   });
 
-  it('is only what went wrong with -q', async () => {
+  it('shows only errors with -q', async () => {
     const { all } = await up('-q');
     expect(all).toContain('Process 4711 is working');
     expect(all).not.toContain('rackwright up rack.yaml');
   });
 
-  it('is every event and what lies behind a fault with -v', async () => {
+  it('shows every event and the causes of a fault with -v', async () => {
     const { err } = await up('-v');
     expect(err).toContain('cause Error: EEXIST');
     const events = err

@@ -15,7 +15,7 @@ import { lockAsAgent, lockRack } from './lock-rack.ts';
 import type { CompareFlags, SearchFlags, ServeFlags } from './rack-flags.ts';
 import { type RackPlace, readRackPlace } from './read-rack-place.ts';
 
-/** The flags of every command that works on a rack. */
+/** The flags shared by all commands that operate on a rack. */
 export interface RackFlags extends SearchFlags, ServeFlags, CompareFlags {
   readonly retry?: readonly string[];
   readonly confirm?: readonly string[];
@@ -28,28 +28,30 @@ export interface RackFlags extends SearchFlags, ServeFlags, CompareFlags {
 const nameUnknown = defineFault<{ option: string; name: string; names: readonly string[] }>('bin/name-unknown', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ option, name }) => `${option} ${name}: there is nothing of that name`,
+  title: ({ option, name }) => `${option} ${name}: name not found`,
   state: () => 'Nothing was started.',
-  remedy: ({ names }) => `There are ${names.join(', ')}.`,
+  remedy: ({ names }) => `Valid names: ${names.join(', ')}.`,
 });
 
 export interface RackCommand {
-  /** Path of the rack file, as typed; or what finds it, or finds a rack that has no file yet, and may throw a fault. */
+  /**
+   * The rack file path as typed, or a function that returns the path or a rack without a file. It may throw a fault.
+   */
   readonly path: string | (() => Promise<string | RackPlace>);
   readonly flags: RackFlags;
   /** The command line as typed. */
   readonly command: string;
   readonly readOnly: boolean;
-  /** It steps aside for all other commands. */
+  /** The command yields the rack lock to all other commands. */
   readonly isAgent?: true;
 }
 
-/** Asks the operator about a plan that was shown. */
+/** Prompts the operator to approve a plan that has been shown. */
 export type Ask = (plan: PlanView, options: AskOptions) => Promise<Answer>;
 
 /**
- * Runs a command on a rack in front of an operator: reads the rack file, takes the lock of its state directory, shows
- * what happens on the face that fits, and turns Ctrl-C into requests to leave.
+ * Runs a command on a rack: reads the rack file, locks the state directory, renders events with the appropriate
+ * renderer, and maps Ctrl-C to graceful interrupts.
  */
 export async function onRack(
   { path: given, flags, command, readOnly, isAgent }: RackCommand,
@@ -121,7 +123,7 @@ export async function onRack(
     return await run(options, (plan, asked) => face.askToWrite(plan, asked, pause));
   } catch (thrown) {
     const fault = faultFrom(thrown);
-    // Whoever finds somebody else at work is offered to look on.
+    // If another run holds the lock, suggest watching it.
     const isHeld = fault.code === 'platform/held-by-another';
     const next = isHeld && typeof path === 'string' ? { next: `rackwright watch ${path}` } : {};
     const { exitCode } = fault;
@@ -136,13 +138,13 @@ export async function onRack(
   }
 }
 
-/** What `--quiet` leaves: what went wrong, and that somebody else has to act. */
+/** The events that `--quiet` still shows: failures, interrupts and non-zero outcomes. */
 const tellsEnd = (event: Event) =>
   event.type === 'step.failed' ||
   event.type === 'run.interrupted' ||
   (event.type === 'run.finished' && event.exitCode !== 0);
 
-/** A name that nothing has is a slip of the hand, and would silently allow nothing. */
+/** Rejects unknown names in flags. A typo would otherwise silently have no effect. */
 function checkNames(
   { confirm = [], allowInterface = [], fingerprint = new Map() }: RackFlags,
   spec: RackSpec,
@@ -160,12 +162,12 @@ function checkNames(
     if (!links.includes(name)) throw nameUnknown({ option: '--allow-interface', name, names: links });
 }
 
-/** Where machines are looked for; a range that was not named twice is refused before anything starts. */
+/** Resolves where to search for machines. A range that lacks a required `--confirm-scan` is refused up front. */
 function lookingWith({ scan = [], confirmScan = [], address = [] }: SearchFlags): Pick<RackOptions, 'looking'> {
   const addresses = addressesToScan({ ranges: scan, confirmed: confirmScan });
   if (addresses.length === 0 && address.length === 0) return {};
   return { looking: { addresses: address, ...(addresses.length === 0 ? {} : { scan: addresses }) } };
 }
 
-/** What may be repeated is allowed for one run; the command line to go on with does not allow it again. */
+/** Strips `--retry` from the resume command, because a retry is permitted for one run only. */
 const withoutRetry = (command: string) => command.replaceAll(/ --retry[ =]('[^']*'|\S+)/g, '');

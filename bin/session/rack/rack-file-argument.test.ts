@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { fileAndRackFile, machineAndRackFile } from './rack-file-argument.ts';
 
-describe('the rack file among the words of a command', () => {
+describe('the rack file argument', () => {
   let world: CliWorld;
   beforeEach(async () => {
     world = new CliWorld();
@@ -10,12 +10,12 @@ describe('the rack file among the words of a command', () => {
     await world.files.writeAtomically('/work/secrets.yaml', 'cluster: {}\n', 0o600);
   });
 
-  it('comes after the machine, and is understood before it, too', () => {
+  it('is accepted after or before the machine', () => {
     expect(machineAndRackFile('cp-1', 'rack.yaml')).toEqual(['cp-1', 'rack.yaml']);
     expect(machineAndRackFile('racks/lab', 'cp-1')).toEqual(['cp-1', 'racks/lab']);
   });
 
-  it('is told from another file by what it says', async () => {
+  it('is distinguished from another file by its content', async () => {
     const wanted = ['secrets.yaml', 'rack.yaml'];
     expect(await fileAndRackFile('secrets.yaml', 'rack.yaml', world)).toEqual(wanted);
     expect(await fileAndRackFile('rack.yaml', 'secrets.yaml', world)).toEqual(wanted);

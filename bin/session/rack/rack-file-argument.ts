@@ -1,25 +1,25 @@
 import { resolve } from 'node:path';
 import type { World } from '../world.ts';
 
-/** The rack file of a command that names none, in the folder of the one who calls. */
+/** The default rack file, relative to the working directory. */
 export const usualRackFile = 'rack.yaml';
 
 type Reading = Pick<World, 'files' | 'workingDirectory'>;
 
-/** For commands that also work without a rack file: `rack.yaml` where there is one. */
+/** Returns `rack.yaml` if it exists, for commands that also work without a rack file. */
 export async function rackFileHere({ files, workingDirectory }: Reading): Promise<string | undefined> {
   return (await files.mode(resolve(workingDirectory, usualRackFile))) === undefined ? undefined : usualRackFile;
 }
 
 /**
- * A machine and a rack file, in whichever order they were typed: the rack file comes last, and came first in earlier releases.
- * No machine has a name like that of a file.
+ * Accepts a machine and a rack file in either order. The rack file belongs last, but came first in earlier releases. A
+ * machine name never looks like a file name.
  */
 export function machineAndRackFile(first: string, second: string): readonly [machine: string, rackFile: string] {
   return namesFile(first) && !namesFile(second) ? [second, first] : [first, second];
 }
 
-/** Machines, and a rack file behind them when it was named. */
+/** Splits arguments into machine names and an optional trailing rack file. */
 export function machinesAndRackFile(
   words: readonly string[],
 ): readonly [machines: readonly string[], rackFile: string] {
@@ -29,7 +29,7 @@ export function machinesAndRackFile(
 
 export const namesFile = (text: string) => /\/|\.(ya?ml|json)$/.test(text);
 
-/** Another file and a rack file, in whichever order they were typed: only what says that it is one is taken for a rack file. */
+/** Accepts another file and a rack file in either order. The rack file is recognized by its `kind`. */
 export async function fileAndRackFile(
   first: string,
   second: string,
@@ -39,7 +39,7 @@ export async function fileAndRackFile(
   return isSwapped ? [second, first] : [first, second];
 }
 
-/** By its beginning: the other file may be a bundle of gigabytes. */
+/** Reads only the start of the file, because it may be a bundle of several gigabytes. */
 async function isRackFile(path: string, { files, workingDirectory }: Reading): Promise<boolean> {
   const file = await files.open(resolve(workingDirectory, path));
   if (file === undefined) return false;

@@ -5,22 +5,22 @@ import { parseIpv4 } from '../../../core/values/ipv4.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { collect, parseMinutes } from '../parse-options.ts';
 
-/** Where machines are looked for, beside those that boot. */
+/** Where to search for machines in addition to those that network-boot. */
 export interface SearchFlags {
   readonly scan?: readonly string[];
   readonly confirmScan?: readonly string[];
   readonly address?: readonly string[];
 }
 
-/** How machines are looked at. */
+/** The flags of commands that inspect machines. */
 export interface CollectFlags extends SearchFlags {
   readonly cached: boolean;
-  /** `false`: what is seen is not kept, and nobody who wants to work on the rack has to wait for it. */
+  /** `false` skips saving the inventory, so that no lock is taken and other commands are not blocked. */
   readonly keeps?: false;
   readonly state?: string;
 }
 
-/** How machines that boot are answered. */
+/** The flags of the boot server. */
 export interface ServeFlags {
   readonly discover?: Millis;
   readonly allowInterface?: readonly string[];
@@ -29,47 +29,51 @@ export interface ServeFlags {
 
 export const searching = (command: Command): Command =>
   command
-    .option('--scan <cidr>', 'look for machines at every address of a subnet (repeatable)', collect)
-    .option('--confirm-scan <cidr>', 'the same subnet again, for one that is public or large (repeatable)', collect)
-    .option('--address <address>', 'look for a machine at an address (repeatable)', collectAddress);
+    .option('--scan <cidr>', 'scan a subnet for machines (repeatable)', collect)
+    .option(
+      '--confirm-scan <cidr>',
+      'confirm the scan of a public or large subnet by repeating it (repeatable)',
+      collect,
+    )
+    .option('--address <address>', 'probe this address for a machine (repeatable)', collectAddress);
 
-/** `--fingerprint cp-1=…`: by machine, what is on its console. */
+/** `--fingerprint cp-1=…`: the certificate fingerprint shown on each machine's console. */
 export interface CompareFlags {
   readonly fingerprint?: ReadonlyMap<string, string>;
 }
 
-/** The option of a command that sends configs to machines, or plans it. */
+/** Adds the option of commands that apply machine configs or plan to. */
 export const comparing = (command: Command): Command =>
   command.option(
     '--fingerprint <machine=fingerprint>',
-    'the certificate on the console of a machine: another one gets no config (repeatable)',
+    "certificate fingerprint shown on the machine's console; no config is sent if it differs (repeatable)",
     collectFingerprint,
   );
 
-/** The options of a command that looks at machines. */
+/** Adds the options of commands that inspect machines. */
 export const looking = (command: Command): Command =>
   searching(command)
-    .option('--cached', 'look at no machine; show what was seen before', false)
-    .option('--state <directory>', 'where what was seen is kept');
+    .option('--cached', 'show the cached inventory without contacting machines', false)
+    .option('--state <directory>', 'state directory (inventory of discovered machines)');
 
 export const serving = (command: Command): Command =>
   answering(
     command.option(
       '--discover <minutes>',
-      'let machines boot that are not in the rack file, for so long',
+      'let machines that are not in the rack file boot for this long',
       parseMinutes,
     ),
   );
 
-/** The options of a command on whose network machines boot. */
+/** Adds the options of commands that run the boot server. */
 export const answering = (command: Command): Command =>
   command
     .option(
       '--allow-interface <name>',
-      'serve it although it is wireless or has the default route (repeatable)',
+      'serve boots on this interface even if it is wireless or has the default route (repeatable)',
       collect,
     )
-    .option('--metrics <address:port>', 'serve Prometheus metrics there, such as 127.0.0.1:9464', parseEndpoint);
+    .option('--metrics <address:port>', 'serve Prometheus metrics on this address, e.g. 127.0.0.1:9464', parseEndpoint);
 
 function collectAddress(value: string, values: readonly string[] = []): readonly string[] {
   if (parseIpv4(value) === undefined) throw new InvalidArgumentError('must be an IPv4 address such as 10.0.0.51');
@@ -79,7 +83,9 @@ function collectAddress(value: string, values: readonly string[] = []): readonly
 function collectFingerprint(text: string, given: ReadonlyMap<string, string> = new Map()): ReadonlyMap<string, string> {
   const [, machine = '', fingerprint = ''] = /^([^=]+)=(.*)$/.exec(text) ?? [];
   if (!isFingerprint(fingerprint))
-    throw new InvalidArgumentError('must be a machine, = and the 44 characters on its console, the last of them =');
+    throw new InvalidArgumentError(
+      'must be MACHINE=FINGERPRINT, with the 44 characters shown on the console (ending in =)',
+    );
   return new Map([...given, [machine, fingerprint]]);
 }
 

@@ -45,13 +45,13 @@ beforeEach(async () => {
   await inventory.flush();
 });
 
-it('a machine that a class chose has its name in every command once it is installed', async () => {
+it('every command knows an installed machine that a class selected by its name', async () => {
   expect((await run('get', 'machines', 'rack.yaml', '--cached', '-o', 'name')).out).toBe('machine/storage-4\n');
   const { exitCode, out } = await run('describe', 'machine', 'storage-4', 'rack.yaml', '--cached');
   expect([exitCode, out]).toEqual([0, expect.stringMatching(/^Name: +storage-4$/m)]);
   expect(out).not.toMatch(/held/i);
   expect(await run('netboot', 'once', 'rack.yaml', 'storage-4')).toMatchObject({
     exitCode: 0,
-    out: expect.stringContaining('storage-4 boots Talos from the network the next time') as string,
+    out: expect.stringContaining('storage-4 will boot Talos from the network on its next boot request') as string,
   });
 });

@@ -5,24 +5,24 @@ import { assetCacheOf } from '../paths/cache-paths.ts';
 import { identityPathOf, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
 
-/** A rack file, and where what belongs to its rack is kept. */
+/** A loaded rack file and the paths and credentials that belong to it. */
 export interface RackPlace {
   readonly rackFile: RackFile;
   /** Folder of the rack file. */
   readonly directory: string;
   readonly stateDirectory: string;
   readonly identityPath: string;
-  /** Where fetched images are kept, for all racks. */
+  /** The image cache shared by all racks. */
   readonly cacheDirectory: string;
-  /** Who may switch machines, as this process was told. */
+  /** BMC credentials from the environment. */
   readonly powerLogin?: PowerLogin;
-  /** Who may write into the bucket of the backups, as this process was told. */
+  /** Backup bucket credentials from the environment. */
   readonly bucketLogin?: BucketLogin;
 }
 
 /**
- * Reads the rack file at a path as typed, with the files of its patches and the machines that its classes have chosen. Faults:
- * `installer/rack-file-missing`, `installer/rack-file-invalid`.
+ * Loads a rack file with its patch files and the machines that its classes have selected. Throws
+ * `installer/rack-file-missing` or `installer/rack-file-invalid`.
  */
 export async function readRackPlace(
   path: string,

@@ -2,7 +2,7 @@ import { clusterSecrets, knockAtTalos, readTalos } from '../../../rack/index.ts'
 import type { World } from '../world.ts';
 import type { RackPlace } from './read-rack-place.ts';
 
-/** Reads machines over the network, with the keys of their rack where there is one. Much is loaded for it. */
+/** Creates a Talos reader that uses the rack's secrets, if any. This module is expensive to load. */
 export function talosReader(place: RackPlace | undefined, world: World) {
   const keys = async () => {
     if (place === undefined) return undefined;

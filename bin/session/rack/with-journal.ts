@@ -3,8 +3,8 @@ import type { World } from '../world.ts';
 import { lockRack } from './lock-rack.ts';
 
 /**
- * Works with the journal of a rack as the one process that may write it. Fault `platform/held-by-another` while another one does.
- * `readOnly`: nothing is written, and still nobody else can meanwhile.
+ * Opens a rack's journal under the rack lock. Throws `platform/held-by-another` if another process holds it. With
+ * `readOnly` nothing is written, but the lock is still taken.
  */
 export async function withJournal<Result>(
   { stateDirectory, readOnly = false }: { readonly stateDirectory: string; readonly readOnly?: boolean },

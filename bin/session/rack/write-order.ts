@@ -8,20 +8,22 @@ import type { World } from '../world.ts';
 const orderThere = defineFault<{ file: string }>('bin/order-there', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ file }) => `${file} is there already`,
-  state: () => 'It was left as it is, and nothing else was written.',
-  remedy: () => 'Change it there, or take another name.',
+  title: ({ file }) => `${file} already exists`,
+  state: () => 'The file was not changed, and nothing else was written.',
+  remedy: () => 'Edit the existing file, or choose another name.',
 });
 
 const tenantMissing = defineFault<{ folder: string }>('bin/tenant-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ folder }) => `There is no tenant in ${folder}`,
+  title: ({ folder }) => `No tenant found in ${folder}`,
   state: () => 'Nothing was written.',
-  remedy: () => 'Make it with `rackwright tenant new`, or name with --out the folder in which it is.',
+  remedy: () => 'Create it with `rackwright tenant new`, or point --out at the directory that contains it.',
 });
 
-/** Brings an order into the repository, or prints it where no folder is named. Nothing that is there is touched. */
+/**
+ * Writes a tenant's or service's manifests to the repository, or prints them if no folder is given. Never overwrites.
+ */
 export async function writeOrder(order: Order, out: string | undefined, world: World): Promise<ExitCode> {
   const { folder, files: ordered, within, remarks } = order;
   if (out === undefined) {
@@ -40,7 +42,7 @@ export async function writeOrder(order: Order, out: string | undefined, world: W
     await files.makeDirectory(dirname(placeOf(path)), 0o755);
     await files.writeAtomically(placeOf(path), text, 0o644);
   }
-  printLines(world, [`${join(out, folder)}: commit it, and Flux makes it.`, ...remarks]);
+  printLines(world, [`Wrote ${join(out, folder)}. Commit and push for Flux to reconcile.`, ...remarks]);
   await hintAtResources(out, folder, world);
   return 0;
 }

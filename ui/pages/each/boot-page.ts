@@ -4,22 +4,22 @@ import { renderTimeOfDay } from '../../text/timestamp.ts';
 import type { Page } from '../page.ts';
 import { isUnderWay } from '../rack-facts.ts';
 
-/** Who asks the network for something to boot, what he was told last, and why he does not go on. */
+/** Shows the machines that request a network boot, the last response to each, and why one has stalled. */
 export const bootPage: Page = {
   name: 'boot',
   key: '7',
-  about: 'who asks on the wire, what he was told, and why he does not go on',
+  about: 'boot requests, their responses, and why a boot has stalled',
   content: (facts, _, now) => {
     const { run } = facts;
     const isServed = isUnderWay(facts) && run.listening !== undefined;
     const held = new Map(run.strangers.map(({ mac, reason }) => [mac, reason]));
     const boots = [...run.boots.values()].reverse();
     return {
-      heads: ['MAC', 'MACHINE', 'ADDRESS', 'AT', 'LAST', 'WHY IT WAITS'],
-      spare: ['ADDRESS', 'AT'],
-      told: 'WHY IT WAITS',
+      heads: ['MAC', 'MACHINE', 'ADDRESS', 'TIME', 'LAST EVENT', 'REASON'],
+      spare: ['ADDRESS', 'TIME'],
+      told: 'REASON',
       caveat:
-        isServed || boots.length === 0 ? undefined : 'Nobody serves boots now: this is what the last run has seen.',
+        isServed || boots.length === 0 ? undefined : 'The boot server is not running. Showing boots from the last run.',
       rows: boots.map((timeline) => {
         const { mac, machine, address, moments } = timeline;
         const last = moments.at(-1);
@@ -29,7 +29,7 @@ export const bootPage: Page = {
           ...(machine === undefined ? { stranger: mac } : { machine }),
           cells: [
             mac,
-            machine ?? { text: 'stranger', tone: 'quiet' as const },
+            machine ?? { text: 'unknown', tone: 'quiet' as const },
             address ?? '',
             last === undefined ? '' : renderTimeOfDay(last.at),
             toldOf(timeline),
@@ -37,15 +37,15 @@ export const bootPage: Page = {
           ],
         };
       }),
-      empty: isServed ? 'Nobody has asked yet.' : 'Nobody serves boots on this rack now; rackwright serve does.',
+      empty: isServed ? 'No boot requests yet.' : 'The boot server is not running. Start it with rackwright serve.',
     };
   },
 };
 
-/** Of a question the answer comes first: a narrow terminal cuts the end. */
+/** Describes the last boot event, response first, because a narrow terminal truncates the end. */
 function toldOf({ firmware, moments }: BootTimeline): string {
   const last = moments.at(-1);
-  if (last?.kind === 'unanswered') return `given nothing to boot (${firmware})`;
-  if (last?.kind === 'offered' || last?.kind === 'proxy-answered') return `told what to boot (${firmware})`;
+  if (last?.kind === 'unanswered') return `no boot file offered (${firmware})`;
+  if (last?.kind === 'offered' || last?.kind === 'proxy-answered') return `boot file offered (${firmware})`;
   return last?.says ?? firmware;
 }

@@ -15,7 +15,7 @@ const browser = openBrowser('checks');
 const rowsOf = (facts: RackFacts) => contentAt(browser.place, facts, millis(0), look).rows;
 const firstWords = (facts: RackFacts) => rowsOf(facts).map(({ cells }) => cells.slice(0, 2).map(textOf).join(' '));
 
-/** What the line says that is open after `v` on the first row; else what is said instead. */
+/** Returns the command that `v` opens on the first row, or the message shown instead. */
 function override(facts: RackFacts): string | undefined {
   const shown = { facts, now: millis(0), look, rowsOnPage: 10 };
   const { typing, word } = pressKey(browser, { text: 'v' }, shown).browser;
@@ -45,8 +45,8 @@ const gate = (more: Partial<GateResult>): GateResult => ({
   ...more,
 });
 
-describe('the page of checks', () => {
-  it('has what stands in the way before what is well, wherever it comes from', () => {
+describe('the checks page', () => {
+  it('sorts blocking rows before healthy ones, across all sources', () => {
     const facts = {
       ...runOf('rackwright up', failed),
       checks: { value: [{ severity: 'ok', part: 'flux', kind: 'summary', says: 'All is applied.' }] },
@@ -55,11 +55,11 @@ describe('the page of checks', () => {
     expect(firstWords(facts)).toEqual(['failed cpu', 'stop etcd-health', 'ok flux', 'pass drbd']);
   });
 
-  it('forgets a check that passes when it is asked again', () => {
+  it('drops a failed check once it passes', () => {
     expect(rowsOf(runOf('rackwright up', failed, { ...failed, status: 'pass' }))).toEqual([]);
   });
 
-  it('opens the command that was stopped, which only lacks the reason', () => {
+  it('prefills the blocked command, leaving only the reason to type', () => {
     expect(override(runOf('rackwright up rack.yaml --yes', failed))).toBe('up rack.yaml --override cpu@cp-1=');
     expect(override(runOf('rackwright node replace cp-1 rack.yaml', failed))).toBe(
       'node replace cp-1 rack.yaml --override cpu@cp-1=',
@@ -69,22 +69,22 @@ describe('the page of checks', () => {
     );
   });
 
-  it('overrides a second check beside the first, and leaves the yes of the last operator out', () => {
+  it('keeps earlier overrides and drops earlier confirmations', () => {
     const command = 'rackwright up rack.yaml --override memory=enough -y --confirm cp-1';
     expect(override(runOf(command, failed))).toBe('up rack.yaml --override memory=enough --override cpu@cp-1=');
   });
 
-  it('says that gates are missing, so that nobody takes their absence for consent', () => {
+  it('warns that gate results are missing, so that they are not assumed to pass', () => {
     const checks = { value: [{ severity: 'ok', part: 'flux', kind: 'summary', says: 'All is applied.' }] } as const;
     const caveatWith = (gates: RackFacts['gates']) =>
       contentAt(browser.place, { ...sampleFacts, checks, gates }, millis(0), look).caveat;
-    expect(caveatWith({})).toMatch(/gates .* being asked/);
-    expect(caveatWith({ problem: 'cp-1 does not answer' })).toMatch(/gates .* cp-1 does not answer/);
+    expect(caveatWith({})).toMatch(/Gate results .* loading/);
+    expect(caveatWith({ problem: 'cp-1 does not answer' })).toMatch(/Gate results .* cp-1 does not answer/);
     expect(caveatWith({ value: [] })).toBeUndefined();
   });
 
-  it('offers no way around what protects data', () => {
-    const no = 'Nobody can go on against this line.';
+  it('offers no override for checks that protect data', () => {
+    const no = 'This row cannot be overridden.';
     expect(override(runOf('rackwright up', { ...failed, isFinal: true }))).toBe(no);
     expect(override({ ...sampleFacts, gates: { value: [gate({ isFinal: true })] } })).toBe(no);
   });

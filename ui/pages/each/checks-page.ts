@@ -7,7 +7,7 @@ import { askingAgain } from '../keys/asking-again.ts';
 import type { Page, PageRow } from '../page.ts';
 import { caveatOf, type RackFacts } from '../rack-facts.ts';
 
-/** Every word that a line begins with, the worst first. */
+/** Every status that a row can have, most severe first. */
 const tones = {
   critical: 'bad',
   failed: 'bad',
@@ -23,36 +23,35 @@ type Verdict = keyof typeof tones;
 
 const order = Object.keys(tones);
 
-/** What `rackwright status` says, the checks of the last run that have failed, and the gates of an upgrade; Enter goes on from a line. */
+/**
+ * Shows `rackwright status`, the last run's failed checks and the upgrade gates. Enter proposes a row's next command.
+ */
 export const checksPage: Page = {
   name: 'checks',
   key: '4',
-  about: 'how the cluster is and what stands in the way, the worst first, each with what goes on from there',
+  about: 'cluster health, failed checks and gates, most severe first, with suggested commands',
   content: (facts) => {
     const { checks, gates } = facts;
     const rows = checkRows(facts);
     return {
-      heads: ['SEVERITY', 'PART', 'SAYS', 'NEXT'],
+      heads: ['SEVERITY', 'COMPONENT', 'MESSAGE', 'NEXT'],
       spare: ['NEXT'],
-      told: 'SAYS',
+      told: 'MESSAGE',
       rows,
       caveat: caveatOf(checks, gates) ?? (rows.length === 0 ? undefined : lacking(facts)),
-      empty: checks.problem ?? 'Asking the machines.',
+      empty: checks.problem ?? 'Querying machines...',
     };
   },
 };
 
-/** A page without a bad line must not be taken for consent while a part of it is missing. */
+/** Warns while data is missing, so that a page without failures is not mistaken for a healthy cluster. */
 function lacking({ checks, gates, rackFile }: RackFacts): string | undefined {
   if (rackFile === undefined) return undefined;
-  if (checks.value === undefined)
-    return `Nothing is known of the cluster yet: ${checks.problem ?? 'it is being asked.'}`;
-  return gates.value === undefined
-    ? `The gates are not here yet: ${gates.problem ?? 'they are being asked.'}`
-    : undefined;
+  if (checks.value === undefined) return `Cluster status is not available yet: ${checks.problem ?? 'loading...'}`;
+  return gates.value === undefined ? `Gate results are not available yet: ${gates.problem ?? 'loading...'}` : undefined;
 }
 
-/** The worst first; all of them, or those that are about this machine. */
+/** Returns the rows, most severe first. With `about`, only those for that machine. */
 export function checkRows({ checks, gates, run, rackFile }: RackFacts, about?: string): readonly PageRow[] {
   const isMeant = (names: readonly (string | undefined)[]) => about === undefined || names.includes(about);
   return [
@@ -75,12 +74,12 @@ const lineOfStatus = ({ severity, part, kind, says, next }: StatusLine, at: numb
   ...(next === undefined ? {} : { next }),
 });
 
-/** The commands whose checks these are; what another one has kept in a plan is made anew by the first. */
+/** The commands that run preflight checks. For any other command, such as `apply`, the override goes to `up`. */
 const checking = /^(up|plan install|node add|node replace( \S+)?|recover)$/;
 
 function lineOfCheck(failed: FailedCheck, run: RunView, rackFile = ''): Line {
   const { check, machine, says, hint = '', override, isFinal = false } = failed;
-  // With all that it was told, so that a second check is overridden beside the first.
+  // Keep the original flags, so that a second override is added to the first.
   const command = (checking.test(verbOf(run.command)) ? askingAgain(run.command) : undefined) ?? ['up', rackFile];
   const which = machine === undefined ? check : `${check}@${machine}`;
   return {

@@ -13,25 +13,25 @@ const listedPage = (
       ...(machine === undefined || others.length > 0 ? {} : { machine }),
       cells: isTrouble === true ? cells.map((text) => ({ text, tone: 'bad' as const })) : cells,
     }));
-    if (value === undefined) return { rows, empty: problem ?? 'Asking.' };
+    if (value === undefined) return { rows, empty: problem ?? 'Loading...' };
     return { ...columns, heads: value.heads, rows, empty, caveat: caveatOf(facts[head.name]) };
   },
 });
 
-/** What `rackwright storage status` says. */
+/** Shows `rackwright storage status`. */
 export const storagePage = listedPage(
-  { name: 'storage', key: '5', about: 'pools and volumes, as both ends of each copy see it' },
-  { empty: 'LINSTOR has no volume and no pool yet.', spare: ['SEEN BY', 'SEES'], told: 'TROUBLE' },
+  { name: 'storage', key: '5', about: 'storage pools and volumes, with each replica as seen from both ends' },
+  { empty: 'LINSTOR has no volumes or storage pools.', spare: ['SEEN BY PEERS', 'PEERS'], told: 'PROBLEM' },
 );
 
-/** What `rackwright platform status` says. */
+/** Shows `rackwright platform status`. */
 export const platformPage = listedPage(
-  { name: 'platform', key: '6', about: 'the layers above Kubernetes, and who waits for whom' },
-  { empty: 'The rack file names no platform.', told: 'SAYS' },
+  { name: 'platform', key: '6', about: 'platform layers and what each is waiting for' },
+  { empty: 'No platform is configured in the rack file.', told: 'MESSAGE' },
 );
 
-/** What `rackwright journal show` says, the latest first. */
+/** Shows `rackwright journal show`, newest first. */
 export const journalPage = listedPage(
-  { name: 'journal', key: '8', about: 'what was approved, started and seen to be done' },
-  { empty: 'Nothing was written into the journal of this rack yet.', spare: ['ENTRY'] },
+  { name: 'journal', key: '8', about: 'approved, started and confirmed steps' },
+  { empty: 'The journal is empty.', spare: ['ENTRY'] },
 );

@@ -21,7 +21,7 @@ const listed = (what: string) => ({
   },
 });
 
-it('has the checks, storage and journal of this machine, and of no other', () => {
+it('shows the checks, storage and journal of this machine only', () => {
   const warn = (name: string) =>
     ({ severity: 'warning', part: 'kubernetes', kind: 'cordoned', says: `No pod goes to ${name}.` }) as const;
   const checks = { value: [warn('node-1'), warn('node-10')] };
@@ -30,7 +30,7 @@ it('has the checks, storage and journal of this machine, and of no other', () =>
   expect(text).not.toContain('node-10');
 });
 
-it('tells how it booted in a run before the last one', () => {
+it('shows a boot from an earlier run', () => {
   const from = { mac: macOf(1), firmware: 'BIOS' };
   const { boots } = viewAfter(
     { type: 'boot.decided', ...from, machine: 'cp-1', decision: 'iPXE' },
@@ -39,7 +39,7 @@ it('tells how it booted in a run before the last one', () => {
   expect(show('cp-1', { boots: { value: boots } })).toMatch(/Last boot:\n.*BIOS .*was told what to boot/);
 });
 
-it('ends in what its kernel says, with the time and, where it is bad, the priority', () => {
+it('ends with the kernel log, with times and error priorities', () => {
   const value = [
     'user: warning: [2026-09-11T10:00:01.5Z]: [talos] machine is running',
     'kern:     err: [2026-09-11T10:00:02.5Z]: nvme0: I/O timeout',
@@ -49,7 +49,7 @@ it('ends in what its kernel says, with the time and, where it is bad, the priori
   );
 });
 
-it('shows what lies on the disks of a stranger before anybody accepts it', () => {
+it('shows the disk contents of an unknown machine before it is accepted', () => {
   const disk = { name: 'sda', path: '/dev/sda', sizeBytes: '1000', rotational: false, readOnly: false };
   const disks = [{ ...disk, signatures: ['ext4 on sda1'] }];
   const { name: _, ...stranger } = sampleMachine('x', { macs: [macOf(9)], disks });

@@ -8,13 +8,13 @@ import { caveatOf, isUnderWay, type Listed, type RackFacts, type Reading } from 
 import { checkRows } from './checks-page.ts';
 import { renderSpan } from './run-page.ts';
 
-/** The journal of a machine is as long as its life. */
+/** A machine's journal covers its whole lifetime, so only this many entries are shown. */
 const latestEntries = 10;
 
-/** All that is known of one machine, which is named as in the rack file, or by a MAC address when it is a stranger. */
+/** Shows the details of one machine, identified by its name, or by a MAC address if it is not in the rack file. */
 export const machinePage: Page = {
   name: 'machine',
-  about: 'one machine: its steps, checks, hardware, disks, storage, boot, journal, and last its kernel',
+  about: 'one machine: steps, checks, hardware, disks, storage, boot, journal and kernel log',
   content: (facts, { machine = '' }, now, look) => {
     const { run, machines, places, kernel } = facts;
     const report = machines.value?.find(({ name, macs }) => name === machine || macs.some((mac) => mac === machine));
@@ -24,14 +24,14 @@ export const machinePage: Page = {
     const sections = {
       'Steps of the last run': steps.map((step) => stepLine(step, isUnderWay(facts), now)),
       Checks: checkRows(facts, name).map(({ cells }) => lineOf(cells.map(textOf))),
-      'What it is':
+      Details:
         report === undefined
-          ? [machines.problem ?? (machines.value === undefined ? 'Asking.' : 'It has not answered so far.')]
+          ? [machines.problem ?? (machines.value === undefined ? 'Loading...' : 'The machine has not responded yet.')]
           : describeMachine(report, look),
       Storage: linesAbout(name, facts.storage),
       'Last boot': bootLines(machine, facts, now),
-      'Journal, the latest first': linesAbout(name, facts.journal).slice(0, latestEntries),
-      'Kernel log, as it comes': [
+      'Journal (newest first)': linesAbout(name, facts.journal).slice(0, latestEntries),
+      'Kernel log (live)': [
         ...(kernel.value ?? []).map(kernelLine),
         ...(kernel.problem === undefined ? [] : [kernel.problem]),
       ],
@@ -39,7 +39,7 @@ export const machinePage: Page = {
     const subject = isStranger && report?.name === undefined ? { stranger: machine } : { machine: name };
     const rows = Object.entries(sections).flatMap(([title, lines]) =>
       (lines.length === 0 ? [] : ['', `${title}:`, ...lines.map((line) => `  ${line}`)]).map(
-        // What comes and goes in one section does not move the cursor in another.
+        // IDs are per section, so that changes in one section do not move the cursor in another.
         (text, at): PageRow => ({
           id: `${title}/${at}`,
           cells: [at === 1 ? { text, tone: 'loud' } : text],
@@ -53,7 +53,10 @@ export const machinePage: Page = {
 
 const lineOf = (cells: readonly string[]): string => cells.filter((cell) => cell !== '').join('  ');
 
-/** Facility, priority and date would take more than half of a small terminal; Talos calls all that it says a warning. */
+/**
+ * Shortens a kernel log line to its time and, for errors, its priority. The full prefix would fill half of a small
+ * terminal, and Talos logs all its own messages as warnings.
+ */
 const kernelLine = (line: string): string =>
   line.replace(
     /^\s*\w+: +(?:(emerg|alert|crit|err)|\w+): \[[\d-]+T([\d:]{8})[^\]]*\]:/,
@@ -79,6 +82,6 @@ function bootLines(wanted: string, facts: RackFacts, now: Millis): readonly stri
   const stall = seen !== undefined && isUnderWay(facts) ? explainStall(seen, now) : undefined;
   return [
     ...moments.map(({ at, says }) => `${at.slice(0, 10)} ${renderTimeOfDay(at)}  ${says}`),
-    ...(stall === undefined ? [] : [`It stands still: ${stall.cause}`, stall.remedy]),
+    ...(stall === undefined ? [] : [`Boot stalled: ${stall.cause}`, stall.remedy]),
   ];
 }

@@ -5,23 +5,23 @@ import { isActive, type MachineView, type StepView } from '../../run/run-view.ts
 import type { PageRow } from '../page.ts';
 import type { MachinePlace, RackFacts } from '../rack-facts.ts';
 
-/** One machine, from all that is known: the rack file, the run, and what it said itself. */
+/** One machine, merged from the rack file, the run and the machine's own report. */
 export interface MachineNow {
-  /** Stays the same while more becomes known of it. */
+  /** Stable as more data about the machine arrives. */
   readonly id: string;
-  /** Name in the rack file; absent for a stranger. */
+  /** Name in the rack file. Absent for an unknown machine. */
   readonly name?: string;
-  /** What people call it: its name, else a MAC address. */
+  /** Display name: the machine's name, or else a MAC address. */
   readonly label: string;
   readonly address: string;
   readonly state: MachineState;
-  /** What is done on it, or why nothing is. */
+  /** The current step, or why there is none. */
   readonly does: string;
   readonly place?: MachinePlace | undefined;
   readonly report?: MachineReport | undefined;
 }
 
-/** What keys on its row are for. */
+/** Returns the machine that keys pressed on this row act on. */
 export const subjectOf = ({ name, report }: MachineNow): Pick<PageRow, 'machine' | 'stranger'> => {
   const mac = report?.macs[0];
   if (name !== undefined) return { machine: name };
@@ -31,20 +31,20 @@ export const subjectOf = ({ name, report }: MachineNow): Pick<PageRow, 'machine'
 interface Known {
   readonly view?: MachineView | undefined;
   readonly report?: MachineReport | undefined;
-  /** Its own ones. */
+  /** This machine's steps. */
   readonly steps: readonly StepView[];
 }
 
-/** Every machine of the rack file in its order, then whoever else was seen. Takes time in proportion to their number. */
+/** Returns the rack file's machines in order, then all other discovered machines. Runs in linear time. */
 export function machinesNow(facts: RackFacts): readonly MachineNow[] {
-  const { run, isAtWork, places, machines } = facts;
+  const { run, isRackBusy, places, machines } = facts;
   const reports = machines.value ?? [];
   const placeOf = placesByName(places.value ?? []);
   const viewOf = byName(run.machines);
   const reportOf = reportsByName(reports);
   const stepsOf = Map.groupBy(run.steps, ({ machine }) => machine);
-  // A run that is over may have had machines that have left the rack file since.
-  const inRun = isAtWork || places.value === undefined ? run.machines : [];
+  // A finished run may include machines that have since been removed from the rack file.
+  const inRun = isRackBusy || places.value === undefined ? run.machines : [];
   const names = new Set([...(places.value ?? []), ...inRun].map(({ name }) => name));
   const others = reports.filter(({ name }) => name === undefined || !names.has(name));
   return [
@@ -77,7 +77,7 @@ const reportsByName = onceForEach(byName<MachineReport>);
 
 function nowOf(known: Known, facts: RackFacts) {
   const { view, report, steps } = known;
-  const active = facts.isAtWork ? steps.find(isActive) : undefined;
+  const active = facts.isRackBusy ? steps.find(isActive) : undefined;
   const silence = report === undefined ? facts.machines.problem : report.talos?.unmetConditions[0];
   const locked = report?.locked === undefined ? undefined : `locked: ${report.locked}`;
   return {
@@ -88,18 +88,21 @@ function nowOf(known: Known, facts: RackFacts) {
   };
 }
 
-/** While somebody is at work his run knows best, where it knows anything; else only what the machine said itself counts. */
+/**
+ * Returns a machine's state. An active run takes precedence if it has seen the machine; otherwise the machine's own
+ * report is used.
+ */
 function stateNow({ view, report, steps }: Known, isWorkedOn: boolean, facts: RackFacts): MachineState {
-  const { run, isAtWork, rackFile, machines } = facts;
+  const { run, isRackBusy, rackFile, machines } = facts;
   if (report?.held !== undefined) return machineStates.held;
   const unseen = machineStates['not seen'];
   const inRun = view === undefined ? unseen : stateOf(view, { plan: run.plan, steps });
-  // Without its rack file nobody can ask: what its last run has seen is all there is.
-  if (inRun !== unseen && (isAtWork || rackFile === undefined)) return inRun;
+  // Without the rack file the machine cannot be queried, so the last run is the only source.
+  if (inRun !== unseen && (isRackBusy || rackFile === undefined)) return inRun;
   if (isWorkedOn) return machineStates.working;
   if (report !== undefined) return saidState(report);
   if (machines.value !== undefined || rackFile === undefined) return unseen;
-  return machines.problem === undefined ? { ...unseen, word: 'asking' } : machineStates.unknown;
+  return machines.problem === undefined ? { ...unseen, word: 'loading' } : machineStates.unknown;
 }
 
 function saidState({ state, stage = '', talos }: MachineReport): MachineState {

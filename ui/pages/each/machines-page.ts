@@ -6,21 +6,21 @@ import type { Page, PageRow } from '../page.ts';
 import { caveatOf } from '../rack-facts.ts';
 import { type MachineNow, machinesNow, subjectOf } from './machines-now.ts';
 
-/** Every machine of the rack file, and whoever else was seen. */
+/** Lists the machines of the rack file and all other discovered machines. */
 export const machinesPage: Page = {
   name: 'machines',
   key: '2',
-  about: 'what each machine is and does',
+  about: 'state and activity of each machine',
   content: (facts, _, __, { isUtf8 }) => ({
-    heads: ['  MACHINE', 'STATE', 'ADDRESS', 'DOES', 'TALOS', 'MEMORY', 'DISKS', 'SEEN', 'PRODUCT'],
+    heads: ['  MACHINE', 'STATE', 'ADDRESS', 'ACTIVITY', 'TALOS', 'MEMORY', 'DISKS', 'SEEN', 'PRODUCT'],
     spare: ['PRODUCT', 'SEEN', 'DISKS', 'MEMORY', 'TALOS', 'ADDRESS'],
-    told: 'DOES',
+    told: 'ACTIVITY',
     caveat: caveatOf(facts.places, facts.machines),
     rows: machinesNow(facts).map((machine) => rowOf(machine, isUtf8)),
     empty:
       facts.places.problem ??
       facts.machines.problem ??
-      (facts.machines.value === undefined ? 'Asking.' : 'No machine was seen so far.'),
+      (facts.machines.value === undefined ? 'Loading...' : 'No machines found.'),
   }),
 };
 

@@ -13,8 +13,8 @@ const show = (more: Partial<RackFacts>) => {
 };
 const known = (name: string) => ({ name, now: 'idle', lastSeen: 'never', outcome: '' });
 
-describe('the page of racks', () => {
-  it('has machines as they stand, from the top of each rack, before any of them has answered', () => {
+describe('the racks page', () => {
+  it('orders machines by rack and unit, top down, before any has responded', () => {
     const value = [
       { name: 'spare' },
       { name: 'low', rack: 'a2', unit: 3 },
@@ -22,32 +22,32 @@ describe('the page of racks', () => {
       { name: 'high', rack: 'a2', unit: 40 },
     ];
     expect(show({ places: { value } })).toEqual([
-      'a2|40|· high|asking|',
-      'a2|3|· low|asking|',
-      'a10|1|· far|asking|',
-      '||· spare|asking|',
+      'a2|40|· high|loading|',
+      'a2|3|· low|loading|',
+      'a10|1|· far|loading|',
+      '||· spare|loading|',
     ]);
   });
 
-  it('does without places where the rack file has none, and has the other racks of this computer last', () => {
+  it('omits positions if the rack file has none, and lists other racks last', () => {
     const places = { value: [{ name: 'cp-2' }, { name: 'cp-1' }] };
     const machines = { value: [sampleMachine('cp-1')] };
     const racks = { value: [known('rack-7'), known('rack-9')] };
     expect(show({ places, machines, racks })).toEqual([
       '· cp-2|not seen|',
       '✓ cp-1|ready|',
-      '  another rack: rack-9|idle|last seen at work never',
+      '  other rack: rack-9|idle|last active never',
     ]);
   });
 
-  it('has the switch ports of machines that tell them', () => {
+  it('shows the switch ports that machines report', () => {
     const machines = {
       value: [{ ...sampleMachine('cp-1'), switchPorts: [{ link: 'eno1', switch: 'leaf-1', port: 'swp7' }] }],
     };
     expect(show({ places: { value: [{ name: 'cp-1' }] }, machines })).toEqual(['✓ cp-1|ready|leaf-1 swp7|']);
   });
 
-  it('never takes what the last run has seen for what a machine is now', () => {
+  it('does not show state from the last run as current', () => {
     const machine = { name: 'cp-1', role: 'controlplane' };
     const run = viewAfter(
       { type: 'run.started', command: 'rackwright up rack.yaml', rack: 'rack-7', machines: [machine] },
@@ -56,6 +56,6 @@ describe('the page of racks', () => {
     const places = { value: [{ name: 'cp-1' }] };
     expect(show({ run, places, machines: { value: [] } })).toEqual(['· cp-1|not seen|']);
     expect(show({ run, places, machines: { problem: 'no keys' } })).toEqual(['? cp-1|unknown|no keys']);
-    expect(show({ run, places, isAtWork: true })).toEqual(['● cp-1|running|']);
+    expect(show({ run, places, isRackBusy: true })).toEqual(['● cp-1|running|']);
   });
 });

@@ -2,17 +2,17 @@ import type { Page, PageContent, PageRow } from '../page.ts';
 import { caveatOf, type KnownRack, type RackFacts } from '../rack-facts.ts';
 import { type MachineNow, machinesNow, subjectOf } from './machines-now.ts';
 
-/** The machines as they stand in their racks, then the other racks of this person; for somebody who has none yet, how to begin. */
+/** Shows machines by physical position, then the user's other racks. Without a rack, shows how to create one. */
 export const racksPage: Page = {
   name: 'racks',
   key: '1',
-  about: 'the machines by rack and unit, and the other racks that this computer knows',
+  about: 'machines by rack and unit, and the other racks known to this host',
   content: (facts, _, __, { isUtf8 }) => (facts.rack === undefined ? choice(facts) : standing(facts, isUtf8)),
 };
 
 const order = new Intl.Collator('en', { numeric: true });
 
-/** Racks by name, each from its top to the floor; what has no place comes last, as the rack file has it. */
+/** Sorts by rack name, then from top to bottom. Machines without a position come last, in rack file order. */
 function comparePlaces({ place: one }: MachineNow, { place: other }: MachineNow): number {
   if (one?.rack !== other?.rack) {
     if (one?.rack === undefined) return 1;
@@ -27,24 +27,32 @@ function standing(facts: RackFacts, isUtf8: boolean): PageContent {
   const isCabled = machines.some((machine) => portsOf(machine) !== '');
   const others = (facts.racks.value ?? []).filter(({ name }) => name !== facts.rack);
   return {
-    heads: [...(isPlaced ? ['RACK', 'UNIT'] : []), '  MACHINE', 'STATE', ...(isCabled ? ['SWITCH PORT'] : []), 'DOES'],
-    told: 'DOES',
+    heads: [
+      ...(isPlaced ? ['RACK', 'UNIT'] : []),
+      '  MACHINE',
+      'STATE',
+      ...(isCabled ? ['SWITCH PORT'] : []),
+      'ACTIVITY',
+    ],
+    told: 'ACTIVITY',
     caveat: caveatOf(facts.places, facts.machines),
     rows: [
       ...(isPlaced ? machines.toSorted(comparePlaces) : machines).map((machine) =>
         rowOf(machine, { isPlaced, isCabled, isUtf8 }),
       ),
       ...others.map(({ name, now, lastSeen, outcome }): PageRow => {
-        const last = `last seen at work ${lastSeen}${outcome === '' ? '' : `: ${outcome}`}`;
+        const last = `last active ${lastSeen}${outcome === '' ? '' : `: ${outcome}`}`;
         return {
           ...openable(name),
-          cells: [...(isPlaced ? ['', ''] : []), `  another rack: ${name}`, now, ...(isCabled ? [''] : []), last],
+          cells: [...(isPlaced ? ['', ''] : []), `  other rack: ${name}`, now, ...(isCabled ? [''] : []), last],
         };
       }),
     ],
     empty:
       facts.places.problem ??
-      (facts.machines.value === undefined ? 'Asking.' : 'The rack file names no machine, and none was seen so far.'),
+      (facts.machines.value === undefined
+        ? 'Loading...'
+        : 'The rack file lists no machines, and none have been discovered.'),
   };
 }
 
@@ -69,7 +77,7 @@ function rowOf(
   };
 }
 
-/** No machine has such an id. */
+/** The `rack/` prefix cannot collide with a machine's row ID. */
 const openable = (rack: string) => ({ id: `rack/${rack}`, rack });
 
 const wizardOn = (link: string) => `rackwright wizard --interface ${link}`;
@@ -78,7 +86,7 @@ function choice({ racks, interfaces, isReadOnly }: RackFacts): PageContent {
   const known: readonly KnownRack[] = racks.value ?? [];
   if (racks.value === undefined || known.length > 0 || isReadOnly)
     return {
-      heads: ['RACK', 'NOW', 'LAST SEEN AT WORK', 'OUTCOME'],
+      heads: ['RACK', 'STATUS', 'LAST ACTIVE', 'OUTCOME'],
       rows: [
         ...known.map(({ name, now, lastSeen, outcome }) => ({
           ...openable(name),
@@ -86,19 +94,19 @@ function choice({ racks, interfaces, isReadOnly }: RackFacts): PageContent {
         })),
         ...(isReadOnly || known.length === 0 ? [] : interfaces).map((name) => ({
           id: name,
-          cells: [`a new one on ${name}`, '', '', ''],
+          cells: [`new rack on ${name}`, '', '', ''],
           next: wizardOn(name),
         })),
       ],
-      empty: racks.problem ?? (racks.value === undefined ? 'Looking.' : 'Nothing was run on a rack yet.'),
+      empty: racks.problem ?? (racks.value === undefined ? 'Loading...' : 'No racks found.'),
     };
   return {
-    heads: ['TO BEGIN, CHOOSE THE NETWORK THAT YOUR MACHINES BOOT FROM'],
+    heads: ['TO START, SELECT THE NETWORK THAT YOUR MACHINES BOOT FROM'],
     rows: interfaces.map((name) => ({
       id: name,
-      cells: [`${name}: lets the machines of this network boot, and writes a rack file for them`],
+      cells: [`${name}: discover the machines on this network and create a rack file`],
       next: wizardOn(name),
     })),
-    empty: 'This computer has no network interface that machines could boot from.',
+    empty: 'This host has no network interface that machines could boot from.',
   };
 }

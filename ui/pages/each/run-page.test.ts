@@ -28,45 +28,45 @@ function press(key: KeyPress, facts: RackFacts, cursor = '') {
 describe('a run that was killed', () => {
   const killed = after({ type: 'step.started', ...step });
 
-  it('is not shown at work', () => {
+  it('is not shown as active', () => {
     const rows = renderPage(openBrowser('run'), killed, { columns: 200, rows: 24 }, now, look);
     const text = rows.map((row) => row.map((one) => one.text).join('')).join('\n');
-    expect(text).toMatch(/up has ended without a word[^]*\? cp-1 +0\/1 +Install Talos +not finished/);
+    expect(text).toMatch(/up terminated unexpectedly[^]*\? cp-1 +0\/1 +Install Talos +not finished/);
   });
 
-  it('is taken over by Enter, without what its operator had answered beforehand', () => {
+  it('is resumed with Enter, without its earlier confirmations', () => {
     expect(press({ name: 'enter' }, killed).proposal).toEqual({ words: asking });
   });
 
-  it('is not taken over while somebody is at work, by who only looks on, or from the folder of another rack', () => {
+  it('cannot be resumed during another run, in read-only mode or from the folder of another rack', () => {
     const { rackFile: _, ...elsewhere } = killed;
-    for (const facts of [{ ...killed, isAtWork: true }, { ...killed, isReadOnly: true }, elsewhere])
+    for (const facts of [{ ...killed, isRackBusy: true }, { ...killed, isReadOnly: true }, elsewhere])
       expect(press({ name: 'enter' }, facts).proposal).toBeUndefined();
   });
 });
 
-describe('a run that has ended', () => {
+describe('a finished run', () => {
   const ended: Event = { type: 'run.finished', outcome: '1 machine failed', exitCode: 1 };
   const failedWith = (remedy: string) =>
     after({ type: 'step.failed', ...step, fault: { ...sampleFault, remedy } }, ended);
 
-  it('has what it has left to do next under Enter', () => {
+  it('proposes its next command on Enter', () => {
     const facts = after({ ...ended, next: 'rackwright upgrade rack.yaml -y' });
     expect(press({ name: 'enter' }, facts).proposal).toEqual({ words: ['upgrade', 'rack.yaml'] });
   });
 
-  it('lets a step be tried again that must not be repeated unasked, and says what to look at before', () => {
+  it('proposes --retry for a non-idempotent step, with a caution', () => {
     const remedy = 'Look at the machine. If it is safe to do it again, run the same command with --retry install/cp-1.';
     const { proposal } = press({ text: 't' }, failedWith(remedy), 'cp-1');
     expect(proposal?.words).toEqual([...asking, '--retry', 'install/cp-1']);
     expect(proposal?.caution).toContain(remedy);
   });
 
-  it('allows nothing more where the same command is enough', () => {
+  it('adds no --retry when rerunning the command is enough', () => {
     expect(press({ text: 't' }, failedWith('Run it again.'), 'cp-1').proposal?.words).toEqual(asking);
   });
 
-  it('has nothing to try again where nothing has failed', () => {
+  it('offers no retry when nothing failed', () => {
     const done = after({ type: 'step.done', ...step, alreadyDone: false }, ended);
     expect(press({ text: 't' }, done, 'cp-1').proposal).toBeUndefined();
   });

@@ -6,17 +6,17 @@ import { askingAgain } from '../keys/asking-again.ts';
 import type { Cell, Page, PageRow } from '../page.ts';
 import { isUnderWay } from '../rack-facts.ts';
 
-/** A lane for each machine, and one for what concerns them all: where it stands, since when, and why it waits. */
+/** Shows one lane per machine and one for rack-wide steps: the current step, its elapsed time and why it is waiting. */
 export const runPage: Page = {
   name: 'run',
   key: '3',
-  about: 'what is done right now, machine by machine, and why it waits',
+  about: 'progress of the run per machine, and what each is waiting for',
   content: (facts, _, now, { isUtf8 }) => {
     const { run, isOwnRun = false } = facts;
     const isOver = !isUnderWay(facts);
     const { listening: __, ...silent } = run;
     const lanes = isOver ? lanesOf(silent, now).map(leftBehind) : lanesOf(run, now);
-    // Where nobody has estimated anything, the reason has the room.
+    // Without estimates, the reason column gets the space.
     const hasEstimates = !isOver && lanes.some(({ left }) => left !== undefined);
     const rows = lanes.map(
       (lane): PageRow => ({
@@ -28,22 +28,22 @@ export const runPage: Page = {
       }),
     );
     return {
-      heads: ['  LANE', 'DONE', 'STEP', 'FOR', ...(hasEstimates ? ['LEFT'] : []), 'WHY IT WAITS'],
-      told: 'WHY IT WAITS',
-      // Whoever has begun the run reads how it has ended in the lines above.
+      heads: ['  NAME', 'DONE', 'STEP', 'ELAPSED', ...(hasEstimates ? ['LEFT'] : []), 'REASON'],
+      told: 'REASON',
+      // The run's own TUI has already printed the outcome above.
       rows: [...(isOver && !isOwnRun ? wayOn(run) : []), ...rows],
-      empty: run.command === '' ? 'Nothing was run on this rack yet.' : 'There is no plan yet.',
+      empty: run.command === '' ? 'No runs recorded for this rack.' : 'No plan yet.',
     };
   },
 };
 
-/** Nobody waits for a step of a run that is over, and nobody knows what has come of it. */
+/** Marks a step that was active when the run ended: it is no longer awaited, and its result is unknown. */
 function leftBehind({ active, ...lane }: Lane): Lane {
   if (active === undefined) return lane;
   return { ...lane, state: machineStates.unknown, why: `not finished${lane.why === '' ? '' : `: ${lane.why}`}` };
 }
 
-/** How somebody takes over: by what the run has left to do next, or by its own command where it was killed. */
+/** Returns the row for resuming: the run's suggested command, or its own command if it was killed. */
 function wayOn({ command, outcome }: RunView): readonly PageRow[] {
   const next = outcome === undefined ? command : (outcome.next ?? '');
   const fault = outcome?.fault;
@@ -53,7 +53,10 @@ function wayOn({ command, outcome }: RunView): readonly PageRow[] {
   return [{ id: '/next', cells, ...(next === '' ? {} : { next }) }];
 }
 
-/** A step that must not be repeated unasked names the option that allows it in its remedy; all others only need the same command. */
+/**
+ * Builds the retry command. A non-idempotent step names the required `--retry` in its remedy; other steps only need a
+ * rerun.
+ */
 function retryOf({ fault }: Lane, { command }: RunView): Pick<PageRow, 'retry'> {
   const again = fault === undefined ? undefined : askingAgain(command);
   if (fault === undefined || again === undefined) return {};
@@ -77,7 +80,7 @@ function cellsOf(
   ];
 }
 
-/** How long it takes already, and after how long it is given up: `2m59s of 30m`. Empty before anybody has looked at it. */
+/** Formats a step's elapsed time and timeout: `2m59s of 30m`. Empty before the step starts. */
 export function renderSpan(step: StepView, now: Millis): string {
   const [begun, deadline] = [beginningOf(step), step.deadline];
   if (begun === undefined) return '';

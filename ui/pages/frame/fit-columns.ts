@@ -1,23 +1,23 @@
 import { lengthOf } from '../../text/fit-text.ts';
 import { type PageContent, textOf } from '../page.ts';
 
-/** What is shorter is no sentence, and is never cut to make room. */
+/** Columns up to this width hold no sentences and are never truncated. */
 export const shortest = 20;
-/** What a sentence has to show of itself to be of use. */
+/** The width that a sentence needs to be useful. */
 const telling = 40;
-/** Between columns, and before the first one for the cursor and the mark. */
+/** Spacing between columns, and before the first one for the cursor and the mark. */
 export const gap = 2;
 
 export interface Fitted {
-  /** Those that stand side by side, by their place among the heads. */
+  /** The visible columns, by header index. */
   readonly shown: readonly { readonly column: number; readonly width: number }[];
-  /** The one that has a line of its own under each row. */
+  /** The column that moves to its own line below each row. */
   readonly below?: number;
 }
 
 /**
- * The columns that a terminal of this width shows. Spare ones go first, but never the one by which rows are sorted. Where what the page
- * is there to tell has no room even then, it goes under its row. What is still too wide is cut, the widest first.
+ * Fits the columns to the terminal width. Optional columns are dropped first, except the sort column. If the page's
+ * main column still does not fit, it moves below its row. Then the widest columns are truncated.
  */
 export function fitColumns(
   { heads = [], rows, spare = [], told }: PageContent,
@@ -45,7 +45,7 @@ export function fitColumns(
   };
 }
 
-/** Most columns say the same for row after row, which is measured once. */
+/** Returns the width of a column's widest cell. Consecutive equal cells, which are common, are measured once. */
 function widestIn(rows: PageContent['rows'], column: number): number {
   let [widest, above] = [0, ''];
   for (const { cells } of rows) {

@@ -8,53 +8,56 @@ import type { PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 
 export interface Foot {
-  /** Where the cursor stands. */
+  /** The selected row. */
   readonly row: PageRow | undefined;
-  /** `3/40`, where not all rows are in sight. */
+  /** `3/40`, if not all rows are visible. */
   readonly position: string;
-  /** How this screen is left. */
+  /** The hint for how to exit. */
   readonly end: string;
   readonly columns: number;
 }
 
-/** What is typed, proposed or said, in as many rows as it takes: nobody is to begin a line that he has seen half of. Else the keys. */
+/**
+ * Renders the footer: the input line, proposed command or message, or else the key hints. Text wraps, so that a user
+ * never confirms a command that is only partly visible.
+ */
 export function lastRows(browser: Browser, facts: RackFacts, foot: Foot): Row[] {
   const { typing, proposal, word } = browser;
   const rowsOf = (text: string, tone: Tone = 'loud'): Row[] =>
     wrapText(text, foot.columns - 1).map((line) => [{ text: line, tone }]);
   const commandRows = (words: readonly string[]) => rowsOf(joinWords(['rackwright', ...words]));
   if (typing?.what === 'reason')
-    return [...commandRows(withReason(typing)), ...rowsOf(`why? enter begins it, esc does not: ${typing.text}_`)];
+    return [...commandRows(withReason(typing)), ...rowsOf(`reason (enter to run, esc to cancel): ${typing.text}_`)];
   if (typing !== undefined) return rowsOf(`${typing.what === 'filter' ? '/' : ':'}${typing.text}_`);
   if (proposal !== undefined)
     return [
       ...(proposal.caution === undefined ? [] : rowsOf(proposal.caution, 'bad')),
       ...commandRows(proposal.words),
-      ...rowsOf('enter begins it, any other key does not', 'quiet'),
+      ...rowsOf('enter to run, any other key to cancel', 'quiet'),
     ];
   return word === undefined ? [[{ text: keysOf(browser, facts, foot), tone: 'quiet' }]] : rowsOf(word);
 }
 
-/** What matters most comes first, and what has no room is left out; help and the way out never are. */
+/** Renders the key hints by priority and drops those that do not fit. Help and exit are always shown. */
 function keysOf({ place, marked }: Browser, { isReadOnly }: RackFacts, { row, position, end, columns }: Foot): string {
   const wished = [
     position,
-    place.filter === '' ? '' : `only rows with ${place.filter}; esc shows all`,
+    place.filter === '' ? '' : `filter: ${place.filter} (esc to clear)`,
     marked.size === 0 || place.machine !== undefined ? '' : `${marked.size} marked`,
     isReadOnly ? '' : keyFor(row),
-    place.machine === undefined && row?.next === undefined ? 'enter opens' : 'esc back',
+    place.machine === undefined && row?.next === undefined ? 'enter open' : 'esc back',
     '/ filter',
     ': command',
   ].filter((one) => one !== '');
-  const lineOf = () => [...wished, '? keys', end].join('   ');
+  const lineOf = () => [...wished, '? help', end].join('   ');
   while (wished.length > 0 && lengthOf(lineOf()) >= columns) wished.pop();
   return lineOf();
 }
 
-/** The next thing to do about this row. */
+/** Returns the hint for the row's primary action. */
 function keyFor(row: PageRow | undefined): string {
-  if (row?.next !== undefined) return 'enter goes on';
-  if (row?.retry !== undefined) return 't tries again';
-  if (row?.override !== undefined) return 'v overrides';
-  return row?.stranger === undefined ? '' : 'e accepts';
+  if (row?.next !== undefined) return 'enter continue';
+  if (row?.retry !== undefined) return 't retry';
+  if (row?.override !== undefined) return 'v override';
+  return row?.stranger === undefined ? '' : 'e accept';
 }

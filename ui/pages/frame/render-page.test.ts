@@ -28,7 +28,7 @@ describe('a frame', () => {
     [80, 24],
     [300, 60],
     [40, 10],
-  ])('of %i columns and %i rows fits, whatever page is shown', (columns, rows) => {
+  ])('of %i columns and %i rows fits on every page', (columns, rows) => {
     for (const { name } of allPages) {
       const lines = show(name, sampleFacts, { columns, rows });
       expect(lines, name).toHaveLength(rows - 1);
@@ -36,14 +36,14 @@ describe('a frame', () => {
     }
   });
 
-  it('draws only the rows around the cursor, however many machines there are', () => {
+  it('draws only the rows around the cursor', () => {
     const value = Array.from({ length: 1000 }, (_, at) => sampleMachine(`node-${at}`));
     const lines = show('machines', { ...sampleFacts, machines: { value } }, { cursor: 'node-500' });
     expect(lines).toHaveLength(23);
     expect(lines.some((line) => /^> . node-500 /.test(line))).toBe(true);
   });
 
-  it('tells whole what a column had to cut of the row under the cursor', () => {
+  it('shows the truncated cells of the selected row in full', () => {
     const says = 'cp-2 is still joining etcd, and has no vote before it has read all that the others know';
     const checks = {
       value: [{ severity: 'warning', part: 'etcd', kind: 'learner', says, next: 'rackwright status rack.yaml' }],
@@ -55,7 +55,7 @@ describe('a frame', () => {
     ).toContain(says);
   });
 
-  it('leaves out whole columns on a narrow terminal, the least needed first', () => {
+  it('drops the least important columns first on a narrow terminal', () => {
     const value = [
       sampleMachine('cp-1', {
         held: 'two machines answer as cp-1, and neither is touched',
@@ -66,11 +66,11 @@ describe('a frame', () => {
       show('machines', { ...sampleFacts, machines: { value } }, { columns })[2]
         ?.trim()
         .split(/ +/);
-    expect(headsAt(80)).toEqual(['MACHINE', 'STATE', 'ADDRESS', 'DOES']);
+    expect(headsAt(80)).toEqual(['MACHINE', 'STATE', 'ADDRESS', 'ACTIVITY']);
     expect(headsAt(200)).toContain('PRODUCT');
   });
 
-  it('keeps the cursor in sight among rows of two lines, and tells where it is', () => {
+  it('keeps the cursor visible among two-line rows, and shows its position', () => {
     const reason = 'pvc-0f3a9c1e on node-7 is not whole yet: the copy on node-8 is SyncTarget(42.10%)';
     const run = viewAfter(
       { type: 'run.started', command: 'rackwright upgrade', rack: 'rack-7', machines: [] },
@@ -83,19 +83,19 @@ describe('a frame', () => {
       })),
     );
     for (const at of [0, 15, 29]) {
-      const text = show('run', { ...sampleFacts, run, isAtWork: true }, { cursor: `n${at}` }).join('\n');
+      const text = show('run', { ...sampleFacts, run, isRackBusy: true }, { cursor: `n${at}` }).join('\n');
       expect(text).toMatch(new RegExp(`\\n> . n${at} .*\\n +pvc-0f3a9c1e[^]*42\\.10%[^]*\\n${at + 1}/30 `));
     }
   });
 
-  it('shows all of a command line before Enter begins it, however long it is', () => {
+  it('shows a long command in full before it is confirmed', () => {
     const words = ['power', 'off', ...Array.from({ length: 60 }, (_, at) => `node-${at}`), 'my rack.yaml'];
     const lines = show('machines', sampleFacts, { more: { proposal: { words } } });
     expect(lines).toHaveLength(23);
-    expect(lines.join(' ')).toContain(`rackwright ${words.slice(0, -1).join(' ')} 'my rack.yaml' enter begins it`);
+    expect(lines.join(' ')).toContain(`rackwright ${words.slice(0, -1).join(' ')} 'my rack.yaml' enter to run`);
   });
 
-  it('does not let what was well once pass for the present', () => {
+  it('marks stale data', () => {
     const problem = 'the keys cannot be read';
     const listed = { value: { heads: ['NAME'], rows: [] }, problem };
     const facts = {
@@ -104,19 +104,19 @@ describe('a frame', () => {
       ...{ checks: { value: [], problem }, storage: listed, platform: listed, journal: listed },
     };
     for (const page of ['racks', 'machines', 'machine', 'checks', 'storage', 'platform', 'journal'] as const)
-      expect(show(page, facts)[2], page).toMatch(/^Out of date.*the keys cannot be read/);
+      expect(show(page, facts)[2], page).toMatch(/^Stale data.*the keys cannot be read/);
   });
 
-  it('counts what is unsafe in its title, however much the run has to say', () => {
+  it('keeps the problem count in the title when the outcome is long', () => {
     const run = viewAfter(
       { type: 'run.started', command: 'rackwright up', rack: 'rack-7', machines: [] },
       { type: 'run.finished', outcome: 'all is well '.repeat(20), exitCode: 0 },
     );
     const checks = { value: [{ severity: 'critical', part: 'etcd', kind: 'lost', says: 'No majority.' }] } as const;
-    expect(show('run', { ...sampleFacts, run, checks })[0]).toMatch(/4: 1 to look at$/);
+    expect(show('run', { ...sampleFacts, run, checks })[0]).toMatch(/1 problem \(page 4\)$/);
   });
 
-  it.each([true, false])('keeps its columns under names of double width; UTF-8: %s', (isUtf8) => {
+  it.each([true, false])('aligns columns with double-width names; UTF-8: %s', (isUtf8) => {
     const value = [sampleMachine('cp-1'), sampleMachine('東京-1')];
     const [one, other] = show('machines', { ...sampleFacts, machines: { value } }, { isUtf8 })
       .slice(3, 5)
@@ -124,13 +124,13 @@ describe('a frame', () => {
     expect(other).toBe(one);
   });
 
-  it('says which machines are locked, and why', () => {
+  it('shows locked machines with the reason', () => {
     const facts = { ...sampleFacts, machines: { value: [sampleMachine('cp-1', { locked: 'bad fan' })] } };
     expect(show('machines', facts).join('\n')).toContain('locked: bad fan');
     expect(show('machine', facts).join('\n')).toMatch(/Locked: +bad fan/);
   });
 
-  it('says the state of a machine in a word, and lets no name steer the terminal', () => {
+  it('shows the state as a word, and replaces control characters', () => {
     const facts = { ...sampleFacts, machines: { value: [sampleMachine('cp-1', { held: 'a \u001b[2J clone' })] } };
     const text = show('machines', facts, { isUtf8: false }).join('\n');
     expect(text).toMatch(/> = cp-1 +held/);
@@ -138,7 +138,7 @@ describe('a frame', () => {
     expect(text).toMatch(/^[ -~\n]*$/);
   });
 
-  it('shows while somebody is at work what each machine waits for', () => {
+  it('shows what each machine is waiting for during a run', () => {
     const run = viewAfter(
       {
         type: 'run.started',
@@ -148,7 +148,7 @@ describe('a frame', () => {
       },
       { type: 'step.started', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1' },
     );
-    const lines = show('run', { ...sampleFacts, run, isAtWork: true });
+    const lines = show('run', { ...sampleFacts, run, isRackBusy: true });
     expect(lines[0]).toContain('up: 0 of');
     expect(lines.join('\n')).toMatch(/cp-1 +0\/1 +Install Talos/);
   });

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../core/values/millis.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { cutRow, type Row, type Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
 import { wrapText } from '../../text/fit-text.ts';
@@ -12,24 +13,24 @@ import { lastRows } from './last-rows.ts';
 import { renderRows } from './render-rows.ts';
 import { titleRow } from './title-row.ts';
 
-/** Below the rows, for what was cut. */
+/** Rows below the table for truncated text. */
 const detailRows = 3;
-/** Title, pages and heads above the rows; the last line below them. */
+/** The title, tabs and header above the table, and the details and footer below it. */
 const frameRows = 4 + detailRows;
 const mostCaveatRows = 2;
 
 export const rowsOnPage = ({ rows }: ScreenSize): number => Math.max(1, rows - 1 - frameRows);
 
 interface FrameSize extends ScreenSize {
-  /** Only as tall as what there is to show, because it stands below lines that scroll by. */
+  /** Use only as many rows as needed, because the frame is below scrolling output. */
   readonly isShort?: boolean;
-  /** Nobody can press a key here, and nothing speaks of keys. */
+  /** Keys are not read, so no key hints are shown. */
   readonly isStill?: boolean;
 }
 
 /**
- * One frame: always as many rows as the terminal has less one, none wider than it, so that Ink rewrites only what has changed.
- * Only the rows that fit are drawn, however many there are. `now` is in milliseconds since 1970.
+ * Renders one frame. It is always one row shorter than the terminal and never wider, so that Ink rewrites only what
+ * changed. Only visible rows are rendered. `now` is Unix time in milliseconds.
  */
 export function renderPage(browser: Browser, facts: RackFacts, size: FrameSize, now: Millis, look: Look): Row[] {
   const { place } = browser;
@@ -50,7 +51,7 @@ export function renderPage(browser: Browser, facts: RackFacts, size: FrameSize, 
   ];
   const cursor = cursorIn(content.rows, place);
   const position = isPart ? `${cursor + 1}/${content.rows.length}` : '';
-  const foot = { row: content.rows[cursor], position, columns, end: isShort ? 'Ctrl-C ends the run' : 'q leaves' };
+  const foot = { row: content.rows[cursor], position, columns, end: isShort ? 'Ctrl-C stop run' : 'q quit' };
   const last = isStill ? [] : fitted(lastRows(browser, facts, foot), above.length);
   return [...above.slice(0, above.length + 1 - last.length), ...last].map((row) =>
     cutRow(
@@ -63,11 +64,11 @@ export function renderPage(browser: Browser, facts: RackFacts, size: FrameSize, 
 
 const filled = (rows: readonly Row[], count: number): Row[] => Array.from({ length: count }, (_, at) => rows[at] ?? []);
 
-/** What is longer than the whole screen loses its middle, and says so. */
+/** Replaces the middle of text that is taller than the screen with a note. */
 const fitted = (rows: readonly Row[], most: number): readonly Row[] =>
   rows.length <= most
     ? rows
-    : [...rows.slice(0, most - 2), [{ text: `and ${rows.length - most + 1} more lines` }], ...rows.slice(-1)];
+    : [...rows.slice(0, most - 2), [{ text: `and ${plural(rows.length - most + 1, 'more line')}` }], ...rows.slice(-1)];
 
 const pagesRow = ({ place }: Browser): Row =>
   allPages.flatMap(({ key, name }): Segment[] => {

@@ -13,11 +13,11 @@ const between = ' '.repeat(gap);
 
 export interface Table {
   readonly head: Row;
-  /** No more than there is room for, around the cursor. */
+  /** The rows around the cursor that fit. */
   readonly body: readonly Row[];
-  /** Some rows are out of sight. */
+  /** Some rows are not visible. */
   readonly isPart: boolean;
-  /** Whole what had to be cut or left out of the row that the cursor stands on. */
+  /** The full text of the selected row's truncated or hidden cells. */
   readonly details: readonly Row[];
 }
 
@@ -66,7 +66,7 @@ const toneOf = (cell: Cell | undefined, isHere: boolean): Pick<Segment, 'tone'> 
   return tone === undefined ? {} : { tone };
 };
 
-/** What cannot be printed is replaced first: its stand-in may have another width. */
+/** Lays out a row's cells. Unprintable characters are replaced first, because that can change the width. */
 const segmentsOf = (cells: readonly Cell[], { shown }: Fitted, isHere: boolean, look: Look): Segment[] =>
   shown.map(({ column, width }, at) => {
     const text = printable(textOf(cells[column]), look);

@@ -46,15 +46,12 @@ const run: RunView = [
     {
       type: 'step.waiting',
       ...step('node-1'),
-      reason: 'the budget shop/orders-db lets no pod go: 1 of 2 is ready, since 3m',
+      reason: 'cannot evict pod: PodDisruptionBudget shop/orders-db allows 0 disruptions (1/2 ready), waiting 3m',
       leftMillis: minutes(30),
     },
     250,
   ),
-  stamp(
-    { type: 'boot.decided', mac: macOf(9), firmware: 'uefi-http', decision: 'held: it is not in the rack file' },
-    260,
-  ),
+  stamp({ type: 'boot.decided', mac: macOf(9), firmware: 'uefi-http', decision: 'held: not in the rack file' }, 260),
   stamp(
     {
       ...{ type: 'boot.asked', mac: macOf(9), service: 'dhcp', message: 'discover' },
@@ -78,7 +75,7 @@ const listed = (heads: readonly string[], ...rows: readonly (readonly string[])[
 const facts: RackFacts = {
   ...sampleFacts,
   run,
-  isAtWork: true,
+  isRackBusy: true,
   places: {
     value: names.map((name, at) => ({ name, rack: at % 2 === 0 ? 'a1' : 'a2', unit: 30 - 2 * at })),
   },
@@ -93,7 +90,7 @@ const facts: RackFacts = {
     ),
   },
   storage: listed(
-    ['WHAT', 'NAME', 'NODE', 'STATE', 'SEES', 'SEEN BY', 'TROUBLE'],
+    ['KIND', 'NAME', 'NODE', 'STATE', 'PEERS', 'SEEN BY PEERS', 'PROBLEM'],
     [
       'volume',
       'pvc-0f3a9c1e',
@@ -101,28 +98,28 @@ const facts: RackFacts = {
       'SyncTarget(42%), 110 MB/s, done in 3m10s',
       'node-1 SyncTarget',
       'node-1 SyncSource',
-      'the copy on cp-1 is SyncTarget(42%)',
+      'replica on cp-1 is SyncTarget(42%)',
     ],
-    ['pool', 'data', 'node-1', '2.1 TB of 3.84 TB left', '', '', ''],
+    ['pool', 'data', 'node-1', '2.1 TB of 3.84 TB free', '', '', ''],
     ['node', 'node-1', 'node-1', 'ONLINE', '', '', ''],
   ),
   platform: listed(
-    ['LAYER', 'STATE', 'SAYS'],
+    ['LAYER', 'STATE', 'MESSAGE'],
     ['cilium', 'ready', ''],
-    ['piraeus', 'waiting', 'waits for cert-manager'],
+    ['piraeus', 'waiting', 'waiting for cert-manager'],
   ),
   journal: listed(
-    ['ENTRY', 'AT', 'WHAT'],
-    ['72', '2026-09-11T10:04:01.000Z', 'upgrade/node-1 starts'],
-    ['71', '2026-09-11T10:04:00.000Z', 'upgrade/cp-1 is seen to be done'],
+    ['ENTRY', 'TIME', 'EVENT'],
+    ['72', '2026-09-11T10:04:01.000Z', 'upgrade/node-1 started'],
+    ['71', '2026-09-11T10:04:00.000Z', 'upgrade/cp-1 confirmed done'],
   ),
   gates: {
     value: [
       {
-        ...{ gate: 'etcd-health', title: 'Every member of etcd is well', status: 'stop', machines: names },
-        ...{ says: 'cp-3 has an alarm: NOSPACE.', hint: 'rackwright recover makes room.', isFinal: false },
+        ...{ gate: 'etcd-health', title: 'All etcd members are healthy', status: 'stop', machines: names },
+        ...{ says: 'cp-3 has an alarm: NOSPACE.', hint: 'Run rackwright recover to free space.', isFinal: false },
       },
-      { gate: 'drbd', title: 'No volume has its only copy here', status: 'pass', machines: names, isFinal: true },
+      { gate: 'drbd', title: 'No volume has its only replica here', status: 'pass', machines: names, isFinal: true },
     ],
   },
   checks: {
@@ -131,10 +128,10 @@ const facts: RackFacts = {
         severity: 'warning',
         part: 'kubernetes',
         kind: 'node-cordoned',
-        says: 'Node node-1 takes no new pods: it is upgraded.',
+        says: 'Node node-1 is cordoned for an upgrade.',
       },
-      { severity: 'ok', part: 'etcd', kind: 'summary', says: '3 of 3 members vote; 2 are needed.' },
-      { severity: 'ok', part: 'certificates', kind: 'summary', says: 'The first certificate ends in 364 days.' },
+      { severity: 'ok', part: 'etcd', kind: 'summary', says: '3/3 members healthy, quorum 2.' },
+      { severity: 'ok', part: 'certificates', kind: 'summary', says: 'Next certificate expiry: 364 days.' },
     ],
   },
 };
@@ -146,7 +143,7 @@ const sizes = [
 ];
 
 it.each(sizes.flatMap((size) => pages.map((page) => ({ page, ...size }))))(
-  'the picture of the page $page in docs/screens is what it looks like on $columns columns',
+  'docs/screens has the current $page page at $columns columns',
   async ({ page, ...size }) => {
     const at = millis(Date.UTC(2026, 8, 11, 10, 7, 0));
     const rows = renderPage(
@@ -169,7 +166,7 @@ it.each(sizes.flatMap((size) => pages.map((page) => ({ page, ...size }))))(
   },
 );
 
-it('the README has the picture of a run, with one empty row for many', () => {
+it('the README shows the run page, with blank rows collapsed', () => {
   expect(readFileSync('README.md', 'utf8')).toContain(
     readFileSync('docs/screens/80x24/run.txt', 'utf8').replaceAll(/\n{3,}/g, '\n\n'),
   );

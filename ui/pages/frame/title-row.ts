@@ -1,4 +1,5 @@
 import { type Millis, millis, minutes, renderDuration } from '../../../core/values/millis.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
 import { remainingTime } from '../../run/remaining-time.ts';
 import type { RunView } from '../../run/run-view.ts';
@@ -9,29 +10,31 @@ import type { Look } from '../../text/look.ts';
 import type { Place } from '../browser.ts';
 import { isUnderWay, type RackFacts } from '../rack-facts.ts';
 
-/** The rack, its run, and how much is unsafe. Where the line is short the run is cut, and never that. */
+/** Renders the title: rack, run and problem count. On a narrow terminal the run is truncated, never the count. */
 export function titleRow({ machine }: Place, facts: RackFacts, columns: number, now: Millis, look: Look): Row {
-  const { rack = 'no rack chosen', checks } = facts;
+  const { rack = 'no rack selected', checks } = facts;
   const troubles = (checks.value ?? []).filter(({ severity }) => severity === 'critical' || severity === 'warning');
   const subject = machine === undefined ? '' : ` > ${machine}`;
-  const unsafe = troubles.length === 0 ? '' : `   4: ${troubles.length} to look at`;
+  const unsafe = troubles.length === 0 ? '' : `   ${plural(troubles.length, 'problem')} (page 4)`;
   const room = Math.max(0, columns - 1 - lengthOf(rack + subject + unsafe));
   return [
     { text: rack, tone: 'loud' },
     { text: subject },
-    { text: cutText(`   ${runWords(facts, now)}`, room, look), tone: facts.isAtWork ? 'busy' : 'quiet' },
+    { text: cutText(`   ${runWords(facts, now)}`, room, look), tone: facts.isRackBusy ? 'busy' : 'quiet' },
     { text: unsafe, tone: 'bad' },
   ];
 }
 
 function runWords(facts: RackFacts, now: Millis): string {
-  const { run, isAtWork } = facts;
+  const { run, isRackBusy } = facts;
   const { command, steps, outcome, startedAt } = run;
-  if (command === '') return isAtWork ? 'somebody is at work' : 'nobody is at work';
+  if (command === '') return isRackBusy ? 'run in progress' : 'idle';
   if (!isUnderWay(facts))
-    return `${verbOf(command)} has ended${outcome === undefined ? ' without a word' : `: ${outcome.text}`}`;
+    return `${verbOf(command)} ${outcome === undefined ? 'terminated unexpectedly' : `ended: ${outcome.text}`}`;
   const done =
-    steps.length === 0 ? '' : `: ${steps.filter(({ status }) => status === 'done').length} of ${steps.length} steps`;
+    steps.length === 0
+      ? ''
+      : `: ${steps.filter(({ status }) => status === 'done').length} of ${plural(steps.length, 'step')}`;
   const begun = startedAt === undefined ? undefined : parseTimestamp(startedAt);
   const span = begun === undefined ? '' : ` in ${renderDuration(millis(now - begun))}`;
   const left = run.paused === undefined && run.interrupted === undefined ? remainingTime(run, now) : undefined;
@@ -40,6 +43,6 @@ function runWords(facts: RackFacts, now: Millis): string {
 }
 
 function holdWords({ interrupted, paused }: RunView): string {
-  if (interrupted !== undefined) return `   leaving: waiting for ${interrupted.length} in flight`;
+  if (interrupted !== undefined) return `   stopping: waiting for ${plural(interrupted.length, 'step')}`;
   return paused === undefined ? '' : `   paused${paused === '' ? '' : `: ${paused}`}`;
 }

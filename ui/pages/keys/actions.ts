@@ -1,29 +1,34 @@
 import type { PageName, PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 
-/** What an action is for. */
+/** What an action applies to. */
 export interface Target {
   readonly machines: readonly string[];
   readonly rackFile: string;
-  /** Where the cursor stands. */
+  /** The selected row. */
   readonly row?: PageRow | undefined;
 }
 
-/** Something that an operator can do from a page: always a command that he could have typed. */
+/** An action available on a page. It always runs a command that the operator could have typed. */
 export interface Action {
   readonly key: string;
   readonly on: readonly PageName[];
   readonly title: string;
   /**
-   * `rack`: for the whole rack. `machine`: one at a time. `many`: all that are marked. `stranger`: one that the rack file does not have.
-   * `override`: what the cursor stands on, and what can be overridden. `retry`: likewise, what has failed.
+   * What the action applies to:
+   * - `rack`: the whole rack
+   * - `machine`: one machine
+   * - `many`: all marked machines
+   * - `stranger`: a machine that is not in the rack file
+   * - `override`: the selected row, if it can be overridden
+   * - `retry`: the selected row, if its step failed
    */
   readonly takes: 'rack' | 'machine' | 'many' | 'stranger' | 'override' | 'retry';
-  /** What comes behind `rackwright`. */
+  /** The arguments after `rackwright`. */
   readonly words: (target: Target) => readonly string[];
-  /** It changes nothing: it is begun at once, and whoever only looks on has it, too. */
+  /** The action is read-only: it runs without confirmation and is available in read-only mode. */
   readonly onlyReads?: true;
-  /** The command wants a reason, with which its last word goes on: that is asked for. */
+  /** Prompts for a reason, which is appended to the last argument. */
   readonly wantsReason?: true;
 }
 
@@ -49,7 +54,7 @@ const forMachine = (...words: readonly string[]): Told => ({
 /** `power on cp-2 cp-3 rack.yaml` */
 const forEach = (...words: readonly string[]): Told => ({ ...forMachine(...words), takes: 'many' });
 
-/** Changes nothing, whatever it is for. */
+/** Marks an action as read-only. */
 const reading = (told: Told): Told & Pick<Action, 'onlyReads'> => ({ ...told, onlyReads: true });
 
 /** `upgrade rack.yaml --machine cp-2 --machine cp-3` */
@@ -65,49 +70,49 @@ const forReason = (...words: readonly string[]): Told & Pick<Action, 'wantsReaso
   return { ...told, words: (target) => [...told.words(target), '--reason', ''], wantsReason: true };
 };
 
-/** Every action. Each command shows its plan and asks by itself: a key never writes on a machine. */
+/** All actions. Each command shows its own plan and prompts, so a key press alone never changes a machine. */
 export const actions: readonly Action[] = [
-  { key: 'i', title: 'install what is not installed', ...forRack('up') },
-  { key: 'u', title: 'bring it to what the rack file says of it', ...forMany('upgrade') },
-  { key: 'U', title: 'the same for the whole rack', ...forRack('upgrade') },
-  { key: 'c', title: 'whether machines may go down now', ...reading(forRack('check', 'upgrade')) },
-  { key: 'D', title: 'what runs otherwise than the rack file wants', ...reading(forRack('diff')) },
-  { key: 'a', title: 'let new machines of the rack file join', ...forRack('node', 'add') },
-  { key: 'r', title: 'find out what is broken, and mend it', ...forRack('recover') },
+  { key: 'i', title: 'install machines that are not installed', ...forRack('up') },
+  { key: 'u', title: 'upgrade the machine to match the rack file', ...forMany('upgrade') },
+  { key: 'U', title: 'upgrade the whole rack', ...forRack('upgrade') },
+  { key: 'c', title: 'evaluate the upgrade gates', ...reading(forRack('check', 'upgrade')) },
+  { key: 'D', title: 'show drift from the rack file', ...reading(forRack('diff')) },
+  { key: 'a', title: 'add new machines from the rack file', ...forRack('node', 'add') },
+  { key: 'r', title: 'diagnose and recover the cluster', ...forRack('recover') },
   { key: 'B', title: 'back up etcd', ...forRack('backup', 'etcd') },
   { key: 'z', title: 'pause the run before its next machine', ...forRack('pause') },
-  { key: 'Z', title: 'let a paused run go on', ...forRack('resume') },
-  { key: 'A', title: 'end the run at its next safe point', ...forRack('abort') },
-  { key: 'l', title: 'its log, as it comes; Ctrl-C leaves it', ...reading(forMachine('logs', '--follow')) },
+  { key: 'Z', title: 'resume a paused run', ...forRack('resume') },
+  { key: 'A', title: 'abort the run at its next safe point', ...forRack('abort') },
+  { key: 'l', title: 'follow the machine log (Ctrl-C to stop)', ...reading(forMachine('logs', '--follow')) },
   {
     key: 'y',
-    title: 'all that is known of it, as YAML',
+    title: 'describe the machine as YAML',
     on: machinePages,
     takes: 'machine',
     words: ({ machines, rackFile }) => ['describe', 'machine', ...machines, rackFile, '-o', 'yaml'],
     onlyReads: true,
   },
-  { key: 'L', title: 'hold it: no operation touches it until it is unlocked', ...forReason('lock') },
-  { key: 'K', title: 'unlock it', ...forMachine('unlock') },
-  { key: 'P', title: 'replace it: it is dead, and another one has its place', ...forMachine('node', 'replace') },
-  { key: 'X', title: 'remove it from everything that knows it, and wipe it', ...forMachine('node', 'remove') },
-  { key: 'h', title: 'release it, when it is frozen: it may boot again', ...forReason('node', 'release') },
-  { key: 'b', title: 'let it boot from the network once', ...forMachine('netboot', 'once') },
-  { key: 'o', title: 'whether it has power', ...reading(forEach('power', 'status')) },
-  { key: 'O', title: 'switch it on', ...forEach('power', 'on') },
-  { key: 'F', title: 'switch it off', ...forEach('power', 'off') },
-  { key: 'C', title: 'switch it off and on again', ...forEach('power', 'cycle') },
-  { key: 'I', title: 'let its lamp blink', ...forEach('power', 'identify') },
+  { key: 'L', title: 'lock the machine against all operations', ...forReason('lock') },
+  { key: 'K', title: 'unlock the machine', ...forMachine('unlock') },
+  { key: 'P', title: 'replace a dead machine', ...forMachine('node', 'replace') },
+  { key: 'X', title: 'remove the node from the cluster and wipe it', ...forMachine('node', 'remove') },
+  { key: 'h', title: 'release a frozen machine so that it can boot', ...forReason('node', 'release') },
+  { key: 'b', title: 'boot from the network once', ...forMachine('netboot', 'once') },
+  { key: 'o', title: 'show power status', ...reading(forEach('power', 'status')) },
+  { key: 'O', title: 'power on', ...forEach('power', 'on') },
+  { key: 'F', title: 'power off', ...forEach('power', 'off') },
+  { key: 'C', title: 'power cycle', ...forEach('power', 'cycle') },
+  { key: 'I', title: 'blink the identify LED', ...forEach('power', 'identify') },
   {
     key: 'e',
-    title: 'enter a machine into the rack file that it does not have yet',
+    title: 'add a discovered machine to the rack file',
     on: ['racks', 'machines', 'machine', 'run', 'boot'],
     takes: 'stranger',
     words: ({ row, rackFile }) => ['node', 'accept', row?.stranger ?? '', rackFile],
   },
   {
     key: 'v',
-    title: 'override what the cursor stands on, with a reason',
+    title: 'override the selected check or gate, with a reason',
     on: ['checks'],
     takes: 'override',
     words: ({ row }) => row?.override ?? [],
@@ -115,20 +120,20 @@ export const actions: readonly Action[] = [
   },
   {
     key: 't',
-    title: 'try again what has failed in this lane',
+    title: 'retry the failed step',
     on: ['run'],
     takes: 'retry',
     words: ({ row }) => row?.retry?.words ?? [],
   },
-  { key: 'R', title: 'mend copies of volumes', ...forRack('storage', 'repair'), on: ['storage'] },
+  { key: 'R', title: 'repair volume replicas', ...forRack('storage', 'repair'), on: ['storage'] },
   {
     key: 'p',
-    title: 'make pools of the disks that the rack file names',
+    title: 'create the storage pools defined in the rack file',
     ...forRack('storage', 'apply'),
     on: ['storage'],
   },
 ];
 
-/** Whoever only looks on has what changes nothing, where there is a rack file to do it with. */
+/** In read-only mode only read-only actions are offered, and only if there is a rack file. */
 export const isOffered = ({ onlyReads }: Action, { isReadOnly, rackFile }: RackFacts): boolean =>
   !isReadOnly || (onlyReads === true && rackFile !== undefined);

@@ -1,12 +1,13 @@
 import { splitWords } from './split-words.ts';
 
-/** Answers that were given beforehand, and wishes for another face than the screen. */
+/** Flags that pre-approve a plan or select another renderer than the TUI. */
 const alone = /^(-[yqv]+|--yes|--quiet|--verbose|--no-tui|-o.+|--(confirm|output|retry)=.*)$/;
 const withValue = /^(--confirm|--retry|--output|-o)$/;
 
 /**
- * What comes behind `rackwright` in a command line that somebody else has typed, so that it shows its plan and asks: his yes, the names
- * that he has confirmed and what he has allowed to be repeated were for his run. `undefined` for the line of another program.
+ * Returns the arguments of an earlier command without `--yes`, `--confirm`, `--retry` and output flags, so that it
+ * shows its plan and prompts again: those approvals were for the earlier run only. Returns `undefined` for another
+ * program's command.
  */
 export function askingAgain(line: string): readonly string[] | undefined {
   const [program, ...words] = splitWords(line);

@@ -6,15 +6,16 @@ import { askingAgain } from './asking-again.ts';
 import type { Pressed } from './key-press.ts';
 
 /**
- * The command line of the action under this key, for the machine that the cursor stands on or for those that are marked. What only
- * reads is begun at once.
+ * Builds the command of the action bound to this key, for the selected or marked machines. Read-only actions run
+ * immediately.
  */
 export function chooseAction(browser: Browser, key: string, row: PageRow | undefined, facts: RackFacts): Pressed {
   const say = (word: string): Pressed => ({ browser: { ...browser, word } });
   const action = actions.find((one) => one.key === key && one.on.includes(browser.place.page));
   if (action === undefined) return { browser };
-  if (!isOffered(action, facts)) return say('This screen only looks on.');
-  if (facts.rackFile === undefined) return say('Its rack file is not in this folder: open the screen there.');
+  if (!isOffered(action, facts)) return say('Not available in read-only mode.');
+  if (facts.rackFile === undefined)
+    return say('The rack file is not in this directory. Open the TUI in the directory that contains it.');
   const machines = machinesFor(action, browser, row);
   if (typeof machines === 'string') return say(machines);
   const words = action.words({ machines, rackFile: facts.rackFile, row });
@@ -28,12 +29,12 @@ export function chooseAction(browser: Browser, key: string, row: PageRow | undef
 }
 
 const lacking = {
-  stranger: 'The rack file has this machine already.',
-  override: 'Nobody can go on against this line.',
-  retry: 'Only a step that has failed can be tried again, once its run has ended.',
+  stranger: 'This machine is already in the rack file.',
+  override: 'This row cannot be overridden.',
+  retry: 'Only a failed step can be retried, and only after its run has ended.',
 } as const;
 
-/** The machines that it is for, or why it cannot be done here. */
+/** Returns the machines that the action applies to, or a message saying why it is unavailable. */
 function machinesFor(
   { takes, onlyReads }: Action,
   { place, marked }: Browser,
@@ -41,20 +42,20 @@ function machinesFor(
 ): readonly string[] | string {
   if (takes === 'rack') return [];
   if (takes !== 'machine' && takes !== 'many') return row?.[takes] === undefined ? lacking[takes] : [];
-  // The page of one machine shows no marks.
+  // The machine page does not show marks, so they do not apply there.
   const isForMarked = marked.size > 0 && place.machine === undefined;
   if (isForMarked && takes === 'many') return [...marked];
   const machine = row?.machine;
   const isOnlyOne = marked.size === 1 && marked.has(machine ?? '');
   if (isForMarked && !isOnlyOne && onlyReads !== true)
-    return 'This is done for one machine at a time: esc takes the marks off.';
-  return machine === undefined ? 'The cursor stands on no machine of the rack file.' : [machine];
+    return 'This action takes one machine at a time. Press esc to clear the marks.';
+  return machine === undefined ? 'The selected row is not a machine in the rack file.' : [machine];
 }
 
-/** Commands of others are shown to be copied: they are not ours to run. */
+/** Proposes a row's suggested command. Another program's command is only displayed, for copying. */
 export function proposeNext(browser: Browser, next: string, { isReadOnly, rack, rackFile }: RackFacts): Browser {
   const words = askingAgain(next);
-  // In this folder its words would mean another rack, or none.
+  // In this directory the command would refer to another rack, or to none.
   const isElsewhere = rack !== undefined && rackFile === undefined;
   return words === undefined || isReadOnly || isElsewhere
     ? { ...browser, word: next }

@@ -1,6 +1,6 @@
 import type { Browser } from '../browser.ts';
 
-/** A key as it was pressed: a name, or the text that it gives. */
+/** The keys that have a name. All others are identified by their text. */
 export type KeyName =
   | 'up'
   | 'down'
@@ -14,7 +14,7 @@ export type KeyName =
   | 'interrupt';
 export type KeyPress = { readonly name: KeyName } | { readonly text: string };
 
-/** What a key asks for that no page can do. */
+/** A side effect that a key requests from the caller. */
 export type Deed =
   | { readonly kind: 'leave' }
   | { readonly kind: 'run'; readonly words: readonly string[] }

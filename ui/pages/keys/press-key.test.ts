@@ -9,7 +9,7 @@ import { pressKey } from './press-key.ts';
 const shown = { now: millis(0), look: { isUtf8: true, hasColour: false }, rowsOnPage: 10 };
 const names: ReadonlySet<string> = new Set<KeyName>(['up', 'down', 'enter', 'escape', 'backspace', 'end', 'interrupt']);
 
-/** Presses the keys one after another: names of keys, and texts that are typed letter by letter. */
+/** Presses keys in order. Key names are pressed; other strings are typed character by character. */
 function press(keys: readonly string[], { facts = sampleFacts, from = openBrowser('machines') } = {}) {
   let browser: Browser = from;
   const deeds: Deed[] = [];
@@ -24,19 +24,19 @@ function press(keys: readonly string[], { facts = sampleFacts, from = openBrowse
   return { browser, deeds, place: browser.place };
 }
 
-describe('keys that look around', () => {
-  it('open a machine under the cursor, and come back to the same row', () => {
+describe('navigation keys', () => {
+  it('open the selected machine and return to the same row', () => {
     expect(press(['down', 'enter']).place).toMatchObject({ page: 'machine', machine: 'node-1' });
     expect(press(['down', 'd']).place).toMatchObject({ page: 'machine', machine: 'node-1' });
     expect(press(['down', 'enter', 'escape']).place).toMatchObject({ page: 'machines', cursor: 'node-1' });
   });
 
-  it('go to a page by its digit or its name, from everywhere', () => {
+  it('open a page by digit or name from any page', () => {
     expect(press(['5']).place.page).toBe('storage');
     expect(press([':journal', 'enter']).place.page).toBe('journal');
   });
 
-  it('open another rack from the page of racks', () => {
+  it('open another rack from the racks page', () => {
     const rack = { name: 'rack-9', now: 'idle', lastSeen: 'never', outcome: '' };
     const facts = { ...sampleFacts, racks: { value: [rack] } };
     expect(press(['1', 'end', 'enter'], { facts })).toMatchObject({
@@ -45,35 +45,35 @@ describe('keys that look around', () => {
     });
   });
 
-  it('look for a text letter by letter, and esc shows all rows again', () => {
+  it('filter incrementally, and clear the filter on esc', () => {
     expect(press(['/node']).place.filter).toBe('node');
     expect(press(['/node', 'enter', 'enter']).place).toMatchObject({ page: 'machine', machine: 'node-1' });
     expect(press(['/node', 'enter', 'escape']).place.filter).toBe('');
     expect(press(['/nodf', 'backspace']).place.filter).toBe('nod');
   });
 
-  it('leave by q and by Ctrl-C, also in the middle of typing', () => {
+  it('quit on q, and on Ctrl-C even while typing', () => {
     expect(press(['q']).deeds).toEqual([{ kind: 'leave' }]);
     expect(press([':up', 'interrupt']).deeds).toEqual([{ kind: 'leave' }]);
   });
 });
 
-describe('keys that act', () => {
-  it('show the command line first, and only Enter begins it', () => {
+describe('action keys', () => {
+  it('show the command and run it only on Enter', () => {
     const words = ['upgrade', 'rack.yaml', '--machine', 'cp-1'];
     expect(press(['u'])).toMatchObject({ browser: { proposal: { words } }, deeds: [] });
     expect(press(['u', 'enter']).deeds).toEqual([{ kind: 'run', words }]);
-    expect(press(['u', 'u'])).toMatchObject({ browser: { word: 'Nothing was begun.' }, deeds: [] });
+    expect(press(['u', 'u'])).toMatchObject({ browser: { word: 'Cancelled.' }, deeds: [] });
   });
 
-  it('are for all marked machines where the command takes several, else for none', () => {
+  it('apply to all marked machines only if the command takes several', () => {
     expect(press([' ', ' ', 'u', 'enter']).deeds).toEqual([
       { kind: 'run', words: ['upgrade', 'rack.yaml', '--machine', 'cp-1', '--machine', 'node-1'] },
     ]);
     expect(press([' ', ' ', 'X', 'enter']).deeds).toEqual([]);
   });
 
-  it('switch all that a filter leaves, once they are marked', () => {
+  it('apply to all filtered machines once they are marked', () => {
     const facts = {
       ...sampleFacts,
       machines: { value: ['cp-1', 'node-1', 'node-2'].map((name) => sampleMachine(name)) },
@@ -83,7 +83,7 @@ describe('keys that act', () => {
     ]);
   });
 
-  it('are never for a marked machine while another one is looked at', () => {
+  it('ignore marks on the machine page', () => {
     expect(press([' ', 'X', 'enter']).deeds).toEqual([]);
     expect(press([' ', 'enter', 'X', 'enter']).deeds).toEqual([
       { kind: 'run', words: ['node', 'remove', 'node-1', 'rack.yaml'] },
@@ -93,19 +93,19 @@ describe('keys that act', () => {
     ]);
   });
 
-  it('lose their marks by esc, and in another rack', () => {
+  it('clear marks on esc and when switching racks', () => {
     const facts = { ...sampleFacts, racks: { value: [{ name: 'rack-9', now: 'idle', lastSeen: '', outcome: '' }] } };
     expect(press([' ', 'escape']).browser.marked.size).toBe(0);
     expect(press([' ', '1', 'end', 'enter'], { facts }).browser.marked.size).toBe(0);
   });
 
-  it('run what is typed behind a colon as a command of Rackwright, with quotes as a shell has them', () => {
+  it('run a command typed after a colon, with shell quoting', () => {
     expect(press([":backup etcd --to 'my backups'", 'enter']).deeds).toEqual([
       { kind: 'run', words: ['backup', 'etcd', '--to', 'my backups'] },
     ]);
   });
 
-  it('go on from a line of the checks, and only tell the command of another program', () => {
+  it('run the suggested command of a check, but only display that of another program', () => {
     const line = (next: string) =>
       ({ severity: 'warning', part: 'etcd', kind: 'x', says: 'It is full.', next }) as const;
     const at = (next: string) => ({
@@ -119,14 +119,14 @@ describe('keys that act', () => {
     expect(foreign).toMatchObject({ browser: { word: 'talosctl -n 10.0.0.11 dmesg' }, deeds: [] });
   });
 
-  it('ask for a reason where the command wants one, and take it as it is typed', () => {
+  it('prompt for a required reason and pass it verbatim', () => {
     expect(press(['L', ' ', 'enter']).deeds).toEqual([]);
     expect(press(['L', "don't touch", 'enter']).deeds).toEqual([
       { kind: 'run', words: ['lock', 'cp-1', 'rack.yaml', '--reason', "don't touch"] },
     ]);
   });
 
-  it('enter a machine into the rack file that was only seen, and none that is there', () => {
+  it('accept a discovered machine, but not one already in the rack file', () => {
     const { name: _, ...stranger } = sampleMachine('x', { macs: ['52:54:00:00:00:09'] });
     const facts = { ...sampleFacts, machines: { value: [sampleMachine('cp-1'), stranger] } };
     const words = ['node', 'accept', '52:54:00:00:00:09', 'rack.yaml'];
@@ -135,7 +135,7 @@ describe('keys that act', () => {
     expect(press(['e', 'enter'], { facts }).deeds).toEqual([]);
   });
 
-  it('change nothing on a screen that only looks on; logs and all that is known of a machine are there', () => {
+  it('offer only read-only actions in read-only mode', () => {
     const facts = { ...sampleFacts, isReadOnly: true };
     for (const { key, on } of actions.filter(({ onlyReads }) => onlyReads !== true))
       for (const page of on) expect(press([key, 'enter'], { facts, from: openBrowser(page) }).deeds).toEqual([]);
@@ -144,7 +144,7 @@ describe('keys that act', () => {
     expect(press([':reset cp-1', 'enter'], { facts }).deeds).toEqual([]);
   });
 
-  it('have one meaning each on a page, and none that all pages have already', () => {
+  it('are unique per page and do not shadow global keys', () => {
     for (const page of new Set(actions.flatMap(({ on }) => on))) {
       const keys = actions.filter(({ on }) => on.includes(page)).map(({ key }) => key);
       expect(new Set(keys).size, page).toBe(keys.length);

@@ -9,7 +9,7 @@ import { chooseAction, proposeNext } from './choose-action.ts';
 import type { KeyName, KeyPress, Pressed } from './key-press.ts';
 import { typeKey } from './type-line.ts';
 
-/** What keys are pressed on: what is shown, and how much of it fits. */
+/** What is displayed when a key is pressed, and how many rows fit. */
 export interface Shown {
   readonly facts: RackFacts;
   readonly now: Millis;
@@ -17,7 +17,7 @@ export interface Shown {
   readonly rowsOnPage: number;
 }
 
-/** Where the operator is after a key. Pure; what he asked for comes beside it. */
+/** Returns the navigation state after a key, and any requested side effect. Pure. */
 export function pressKey(browser: Browser, key: KeyPress, shown: Shown): Pressed {
   const { word: _, ...quiet } = browser;
   if ('name' in key && key.name === 'interrupt') return { browser: quiet, deed: { kind: 'leave' } };
@@ -29,7 +29,7 @@ export function pressKey(browser: Browser, key: KeyPress, shown: Shown): Pressed
 function decide({ proposal: _, ...browser }: Browser, { words }: Proposal, key: KeyPress): Pressed {
   const isBegun = 'name' in key && key.name === 'enter';
   return {
-    browser: { ...browser, ...(isBegun ? {} : { word: 'Nothing was begun.' }) },
+    browser: { ...browser, ...(isBegun ? {} : { word: 'Cancelled.' }) },
     ...(isBegun ? { deed: { kind: 'run', words } } : {}),
   };
 }
@@ -116,7 +116,7 @@ function openMachine(browser: Browser, row: PageRow | undefined): Browser {
   return machine === undefined || isOpen ? browser : goTo(browser, { page: 'machine', machine });
 }
 
-/** By the next column; after the last one, as the rows come. */
+/** Sorts by the next column. After the last column, restores the original order. */
 function sortFurther(place: Place, { facts, now, look }: Shown): Place {
   const { sortBy, ...rest } = place;
   const columns = contentAt(place, facts, now, look).heads?.length ?? 0;
@@ -132,7 +132,7 @@ function mark(browser: Browser, shown: Shown): Browser {
   return pressName({ ...browser, marked }, 'down', shown).browser;
 }
 
-/** All that the filter leaves. */
+/** Marks all machines that match the filter. */
 function markAll(browser: Browser, { facts, now, look }: Shown): Browser {
   if (browser.place.machine !== undefined) return browser;
   const machines = contentAt(browser.place, facts, now, look).rows.flatMap(({ machine }) => machine ?? []);

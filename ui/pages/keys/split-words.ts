@@ -1,4 +1,4 @@
-/** The words of a command line, with what stands in quotes as one; a quote that is not closed reaches to the end. */
+/** Splits a command line into words, honouring quotes. An unclosed quote extends to the end. */
 export function splitWords(line: string): string[] {
   const words = line.matchAll(/(?:'[^']*(?:'|$)|"[^"]*(?:"|$)|\\.|[^\s'"\\])+/gu);
   return [...words].map(([word]) =>
@@ -9,6 +9,6 @@ export function splitWords(line: string): string[] {
   );
 }
 
-/** The command line of these words, as a shell would take it. */
+/** Joins words into a shell-quoted command line. */
 export const joinWords = (words: readonly string[]): string =>
   words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.split("'").join(`'\\''`)}'`)).join(' ');

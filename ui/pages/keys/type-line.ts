@@ -4,7 +4,7 @@ import type { RackFacts } from '../rack-facts.ts';
 import type { KeyPress, Pressed } from './key-press.ts';
 import { splitWords } from './split-words.ts';
 
-/** A key while a line is typed: what is looked for works letter by letter, a command when it is entered. */
+/** Handles a key on the input line. A filter applies on every key; a command runs on Enter. */
 export function typeKey(browser: Browser, typing: Typing, key: KeyPress, facts: RackFacts): Pressed {
   const { typing: _, ...after } = browser;
   const { what, text } = typing;
@@ -24,17 +24,19 @@ export function typeKey(browser: Browser, typing: Typing, key: KeyPress, facts: 
   return text.trim() === '' ? { browser } : { browser: after, deed: { kind: 'run', words: withReason(typing) } };
 }
 
-/** The whole command line, with the reason as far as it is typed. */
+/** Returns the full command with the reason typed so far. */
 export const withReason = ({ words, text }: Extract<Typing, { what: 'reason' }>): readonly string[] =>
   words.with(-1, `${words.at(-1) ?? ''}${text.trim()}`);
 
-/** `:storage` goes to a page; every other command line is one of ours, and runs. */
+/**
+ * Handles a `:` command. A page name such as `:storage` opens that page; anything else runs as a Rackwright command.
+ */
 function command(browser: Browser, line: string, { isReadOnly }: RackFacts): Pressed {
   const [first = '', ...rest] = splitWords(line);
   if (first === '') return { browser };
   if (first === 'q' || first === 'quit') return { browser, deed: { kind: 'leave' } };
   const page = allPages.find(({ name, key }) => key !== undefined && name === first && rest.length === 0);
   if (page !== undefined) return { browser: goTo(browser, { page: page.name }) };
-  if (isReadOnly) return { browser: { ...browser, word: 'This screen only looks on.' } };
+  if (isReadOnly) return { browser: { ...browser, word: 'Not available in read-only mode.' } };
   return { browser, deed: { kind: 'run', words: first === 'rackwright' ? rest : [first, ...rest] } };
 }
