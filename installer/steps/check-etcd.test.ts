@@ -66,14 +66,14 @@ describe('checkEtcd', () => {
   it('waits while a member raises an alarm, and names it', async () => {
     expect(await ask([AlarmType.NOSPACE])).toEqual({
       kind: 'blocked',
-      reason: 'etcd on cp-1 raises the alarm NOSPACE',
+      reason: 'etcd on cp-1 has an active NOSPACE alarm',
     });
   });
 
   it('does not treat an unknown alarm type as no alarm', async () => {
     expect(await ask([9 as AlarmType])).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringMatching(/The answer of 127\.0\.0\.1:\d+ to EtcdAlarmList cannot be read/) as string,
+      reason: expect.stringMatching(/Invalid response to EtcdAlarmList/) as string,
     });
   });
 });

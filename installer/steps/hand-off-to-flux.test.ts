@@ -74,7 +74,7 @@ describe('handOffToFlux', () => {
       [with_(deployment, is('Available', 'False'))],
       /0 of 1 replicas/,
     ],
-    ['an object was deleted', 'flux/controllers', [], /Deployment flux-system\/flux is not there/],
+    ['an object was deleted', 'flux/controllers', [], /Deployment flux-system\/flux not found/],
     [
       'the source is not fetched',
       'flux/hand-off',

@@ -185,7 +185,7 @@ describe('installMachine', () => {
     ];
     expect(await step({ ...configured, stage: 'installing' }, { log }).check(begun)).toEqual({
       kind: 'blocked',
-      reason: 'installing Talos v1.13.9: pulls r/installer:v1 since 06:49:03Z; last error: not found',
+      reason: 'installing Talos v1.13.9: pulling r/installer:v1 since 06:49:03Z; last error: not found',
     });
   });
 
@@ -226,7 +226,7 @@ describe('installMachine', () => {
   });
 
   it('sends nothing to a machine that still considers itself installed after a wipe, and reports why', async () => {
-    const reason = expect.stringContaining('takes itself for installed until it starts anew') as string;
+    const reason = expect.stringContaining('considers itself installed until it reboots') as string;
     expect(await step({ ...maintenance, holdsMeta: true }).check(never)).toEqual({ kind: 'blocked', reason });
     const { systemDisk: _, ...booting } = { ...configured, bootMark: 'boot-1' };
     expect(await step(booting).check(begun)).toEqual({ kind: 'blocked', reason });

@@ -45,7 +45,7 @@ describe('installPlatform', () => {
     expect(step('cilium').apply).toBeUndefined();
     expect(await step('cilium').check(never, signal)).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringMatching(/^Kustomization flux-system\/cilium is not there: .*platform render/) as string,
+      reason: expect.stringMatching(/^Kustomization flux-system\/cilium not found: .*platform render/) as string,
     });
   });
 

@@ -32,7 +32,7 @@ describe('installProgress', () => {
     const progress = installProgress({ connect });
     expect(progress.follow(observation('configured')).now).toBeUndefined();
     await over();
-    expect(progress.follow(observation('configured')).now).toEqual({ what: 'pulls r/installer:v1' });
+    expect(progress.follow(observation('configured')).now).toEqual({ what: 'pulling r/installer:v1' });
     expect(opened()).toBe(1);
     expect(progress.follow(observation('configured', 'b2')).now).toBeUndefined();
     await over();

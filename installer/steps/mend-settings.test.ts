@@ -38,12 +38,12 @@ describe('mendSettings', () => {
     });
     expect(await step.check(past, signal)).toMatchObject({
       kind: 'todo',
-      reason: 'node-1: etcd does not listen on the shared address',
+      reason: 'node-1: etcd does not listen on the VIP',
     });
     await applyStep(step);
     expect(sent).toEqual(['node-1 kept', 'node-1 NO_REBOOT']);
     expect(told).toEqual([
-      'node-1: etcd listens on the shared address only from its next boot on; reboot it when convenient.',
+      'node-1: etcd will listen on the VIP only after the next reboot; reboot it when convenient.',
     ]);
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });

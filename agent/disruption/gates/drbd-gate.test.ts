@@ -54,7 +54,10 @@ describe('drbdGate', () => {
 
   it('waits as soon as one poll shows a problem', async () => {
     const { answer, looks } = await ask([linstorAnswer(healthy), linstorAnswer('view-resources-disconnected')]);
-    expect(answer).toEqual({ kind: 'wait', reason: expect.stringMatching(/^volume vol1: n1 does not say/) as string });
+    expect(answer).toEqual({
+      kind: 'wait',
+      reason: expect.stringMatching(/^volume vol1: n1 has not reported/) as string,
+    });
     expect(looks).toBe(2);
   });
 
@@ -71,7 +74,7 @@ describe('drbdGate', () => {
     expect((await ask([alone])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
     expect((await ask([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
       kind: 'pass',
-      overridden: [{ check: 'drbd', says: 'vol1 has its only copy there', reason: 'a scratch volume' }],
+      overridden: [{ check: 'drbd', says: 'vol1 has its only replica on this node', reason: 'a scratch volume' }],
     });
   });
 

@@ -47,7 +47,7 @@ describe('replaceSystem, after the upgrade has started', () => {
       () => {
         throw noAnswer({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
       },
-      /does not answer/,
+      /unreachable/,
     ],
     ['hangs during shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
   ])('fails for a machine that %s for longer than any firmware needs', async (_what, see, last) => {
