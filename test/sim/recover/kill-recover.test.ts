@@ -49,12 +49,12 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       const before = idsAt(site);
       site.rack.machine('cp-2').ail('etcd-corrupt');
       expectExit(await site.run(['recover', '--yes']), 3, 'installer/not-approved');
-      expect((await followRunbook(site, 'etcd-member-unwell', { types: ['cp-2'] })).slice(0, 2)).toEqual([
+      expect((await followRunbook(site, 'etcd-member-unhealthy', { types: ['cp-2'] })).slice(0, 2)).toEqual([
         'etcd-corrupt',
         'etcd-left',
       ]);
       await bootWith(site, 'cp-3', 'etcd-damaged');
-      expect((await followRunbook(site, 'etcd-member-unwell', { types: ['cp-3'] })).slice(0, 2)).toEqual([
+      expect((await followRunbook(site, 'etcd-member-unhealthy', { types: ['cp-3'] })).slice(0, 2)).toEqual([
         'etcd-member-stuck',
         'etcd-left',
       ]);
@@ -77,12 +77,12 @@ describe('the runbooks of recover, with commands that are killed on their way', 
   it.concurrent('the shared address: lost, doubled', () =>
     visitCluster(74, three, async (site) => {
       for (const name of names) site.rack.machine(name).ail('deaf-on-vip');
-      expect(await followRunbook(site, 'shared-address')).toContain('vip-lost');
+      expect(await followRunbook(site, 'vip-unreachable')).toContain('vip-lost');
       await expectWhole(site);
       const [holder = '', ...others] = departed(site);
       expect(others).toEqual([]);
       site.rack.machine(holder).ail('keeps-vip');
-      expect(await followRunbook(site, 'shared-address')).toContain('vip-doubled');
+      expect(await followRunbook(site, 'vip-unreachable')).toContain('vip-doubled');
       await expectWhole(site);
     }));
 
@@ -90,7 +90,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
     visitCluster(93, three, async (site) => {
       const before = idsAt(site);
       site.rack.machine('cp-2').ail('etcd-cut-off');
-      expect(await followRunbook(site, 'etcd-member-unwell')).toContain('etcd-cut-off');
+      expect(await followRunbook(site, 'etcd-member-unhealthy')).toContain('etcd-cut-off');
       expect([departed(site), idsAt(site)]).toEqual([['cp-2'], before]);
 
       for (const name of names) site.rack.machine(name).ail('hides-vip');
@@ -107,7 +107,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
   it.concurrent('keys that are lost, a clock, a worker that dies and comes back', () =>
     visitCluster(75, { controlPlanes: 1, workers: 1 }, async (site) => {
       await rm(`${site.folder}/demo.kubeconfig`);
-      expect(await followRunbook(site, 'keys-and-clocks')).toEqual(['access-ended']);
+      expect(await followRunbook(site, 'certificates-and-clocks')).toEqual(['access-ended']);
 
       await bootWith(site, 'cp-1', 'time-servers-gone');
       expectExit(
@@ -120,7 +120,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
         file.setIn(['network', 'timeServers'], [spareTimeServer]);
         return file.toString();
       });
-      expect(await followRunbook(site, 'keys-and-clocks')).toEqual(['clock-wrong']);
+      expect(await followRunbook(site, 'certificates-and-clocks')).toEqual(['clock-wrong']);
       await site.clock.sleep(minutes(2));
 
       await site.rack.machine('node-1').powerOff();
@@ -177,7 +177,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       site.rack.machine('node-1').ail('new-volume');
       for (const name of ['cp-2', 'cp-4', 'cp-5']) await site.rack.machine(name).powerOff();
       await putSpareInto('cp-2');
-      const found = await followRunbook(site, 'etcd-majority-lost', {
+      const found = await followRunbook(site, 'etcd-quorum-lost', {
         types: ['demo'],
         leftWith: 'agent/volumes-differ',
       });
