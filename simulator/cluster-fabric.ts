@@ -7,17 +7,17 @@ import type { SeededRandom } from './seeded-random.ts';
 import { type Identity, isSameCertificate, issueLeaf } from './sim-pki.ts';
 import { pace } from './time/pace.ts';
 
-/** What plays the controllers of a cluster, from its first API server until the signal. */
+/** Runs a cluster's simulated controllers, from the start of its first API server until the signal aborts. */
 export type StartControllers = (store: KubeStore, signal: AbortSignal) => void;
 
-/** A control plane that was told to go down, and what that took from its etcd. */
+/** A control plane that was asked to go down, with the state of etcd at that moment. */
 export interface Departure {
   readonly hostname: string;
   /** Other members that were down already. */
   readonly othersDown: readonly string[];
 }
 
-/** What the nodes of the rack are to each other once they are configured: trustd, etcd and Kubernetes. */
+/** The services that configured nodes share: trustd, etcd and Kubernetes. */
 export class ClusterFabric {
   readonly etcd: EtcdWorld;
   refusedBootstraps = 0;
@@ -40,22 +40,22 @@ export class ClusterFabric {
     this.etcd = new EtcdWorld(options.random);
   }
 
-  /** Somebody has told this control plane over its API to reboot, to shut down, or to be reset. */
+  /** Records that a control plane received a reboot, shutdown or reset request. */
   noteDeparture(hostname: string, memberId: bigint | undefined): void {
     const cluster = this.etcd.clusters.find(({ members }) => memberId !== undefined && members.has(memberId));
     const others = [...(cluster?.members.values() ?? [])].filter(({ id }) => id !== memberId);
     this.departures.push({ hostname, othersDown: others.filter(({ isUp }) => !isUp).map((one) => one.hostname) });
   }
 
-  /** A control plane's trustd answers from now on; call the returned function when it goes down. */
+  /** Registers a control plane's trustd. Call the returned function when it stops. */
   trustdUp(config: () => NodeConfig, clock: Clock): () => void {
     this.#trustds.set(config, clock);
     return () => this.#trustds.delete(config);
   }
 
   /**
-   * The certificate that a node serves its API with. A control plane signs its own; a worker sends a request to the
-   * trustd of a control plane, which must share the CA and the token: `undefined` while there is none. Who signs it dates it.
+   * Issues a node's API server certificate, dated by the signer's clock. A control plane signs its own. A worker needs
+   * the trustd of a control plane with the same CA and token, and gets `undefined` while there is none.
    */
   async serverCertificate(config: NodeConfig, names: readonly string[], clock: Clock): Promise<Identity | undefined> {
     const [signer, dater] =
@@ -73,7 +73,7 @@ export class ClusterFabric {
     return issueLeaf({ cert: signer.machineCa.crt, key: signer.machineCa.key }, wish, dater);
   }
 
-  /** The Kubernetes whose state is in this etcd cluster; it begins with the first control plane that asks. */
+  /** The Kubernetes cluster stored in this etcd cluster. The first call creates it. */
   planeOn(cluster: EtcdCluster, config: NodeConfig): KubernetesPlane {
     const known = this.#planes.get(cluster.id);
     if (known !== undefined) return known;
@@ -83,26 +83,26 @@ export class ClusterFabric {
     return plane;
   }
 
-  /** etcd has reached its quota on every member. */
+  /** Raises the NOSPACE alarm on every etcd member. */
   fillEtcd(): void {
     for (const { members, alarms } of this.etcd.clusters)
       for (const memberId of members.keys()) alarms.push({ memberId, alarm: 'NOSPACE' });
   }
 
-  /** No Kubernetes API answers from now on, or all do again; etcd goes on. Resolves when that is so. */
+  /** Stops or restarts all Kubernetes API servers, leaving etcd running. Resolves when the change has taken effect. */
   async setKubernetes(state: 'up' | 'down'): Promise<void> {
     const planes = [...this.#planes.values()];
     for (const plane of planes) plane.isDown = state === 'down';
     while (planes.some(({ isServed }) => isServed === (state === 'down'))) await this.#clock.sleep(pace.lookAgain);
   }
 
-  /** An etcd cluster made from a snapshot of another one holds the same Kubernetes. */
+  /** Carries the Kubernetes state over to an etcd cluster that was restored from a snapshot. */
   restorePlane(from: bigint, to: bigint): void {
     const plane = this.#planes.get(from);
     if (plane !== undefined) this.#planes.set(to, plane);
   }
 
-  /** The Kubernetes that a kubelet with this config reaches and is let into; `undefined` while there is none. */
+  /** The Kubernetes cluster that a kubelet with this config can reach and join, if any. */
   planeFor(config: NodeConfig): KubernetesPlane | undefined {
     return [...this.#planes.values()].find((plane) => plane.admits(config));
   }

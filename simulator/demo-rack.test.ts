@@ -9,13 +9,13 @@ import { renderDemoRackFile } from './render-demo-rack-file.ts';
 const ports = { dhcp: 10_067, proxyDhcp: 14_011, tftp: 10_069, http: 18_080 };
 const bootServer = { address: '127.0.0.1', dhcpPort: 10_067, proxyDhcpPort: 14_011, tftpPort: 10_069 };
 
-describe('the demo’s rack', () => {
+describe('the demo rack', () => {
   const spec = rackSpecSchema.parse(
     parse(renderDemoRackFile({ ukiPath: 'uki.efi', fluxManifestPath: 'install.yaml', ports })),
   );
   const scenario = demoScenario({ bootServer });
 
-  it('has a rack file that is in order', () => {
+  it('has a valid rack file', () => {
     expect(spec.machines.map((machine) => machine.name)).toEqual([
       'cp-1',
       'cp-2',
@@ -26,7 +26,7 @@ describe('the demo’s rack', () => {
     ]);
   });
 
-  it('has in it every machine of the file, and one that is not in the file', () => {
+  it('contains every machine of the rack file and one unknown machine', () => {
     const known = scenario.machines.filter(({ mac, uuid }) =>
       spec.machines.some((machine) => machine.mac === mac || machine.uuid === uuid),
     );
@@ -34,7 +34,7 @@ describe('the demo’s rack', () => {
     expect(scenario.machines.map(({ name }) => name)).toContain('stranger');
   });
 
-  it('has disks that show as little as those that a real Talos recorded', () => {
+  it('has disks that report no more detail than recorded real disks', () => {
     const shapeOf = ({
       transport = '',
       serial,
@@ -60,7 +60,7 @@ describe('the demo’s rack', () => {
     }
   });
 
-  it('boots both ways, and has a disk on which something would be lost', () => {
+  it('covers both boot transports and has a disk with existing data', () => {
     expect(new Set(scenario.machines.map((machine) => machine.firmware.transport))).toEqual(new Set(['http', 'tftp']));
     const target = demoMachines.find((machine) => machine.name === 'node-3')!.disks[0]!;
     expect(target.signatures.map((one) => one.name)).toContain('ext4');

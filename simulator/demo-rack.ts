@@ -3,16 +3,16 @@ import type { BootServerPlace, DiskScenario, MachineFault, MachineScenario, Rack
 
 export interface DemoOptions {
   readonly bootServer: BootServerPlace;
-  /** 1 when left out. */
+  /** Default: 1. */
   readonly speed?: number;
   readonly seed?: number;
-  /** v1.13.9 when left out. */
+  /** Default: v1.13.9. */
   readonly talosVersion?: string;
-  /** By the name of the machine. */
+  /** Faults to inject, by machine name. */
   readonly faults?: Readonly<Record<string, readonly MachineFault[]>>;
 }
 
-/** A machine of the demo's rack file, as `demoScenario` builds it and `renderDemoRackFile` describes it. */
+/** A machine in the demo rack file, used by `demoScenario` and `renderDemoRackFile`. */
 export interface DemoMachine {
   readonly name: string;
   readonly role: 'controlplane' | 'worker';
@@ -22,7 +22,7 @@ export interface DemoMachine {
   readonly address: string;
   readonly transport: 'http' | 'tftp';
   readonly disks: readonly DiskScenario[];
-  /** How the rack file picks the one disk that Talos is installed on. */
+  /** The install disk selector in the rack file. */
   readonly selector: Readonly<Record<string, string | number>>;
 }
 
@@ -52,7 +52,7 @@ const dataNvme = (index: number, serial: string, signatures: DiskScenario['signa
   signatures,
 });
 
-/** Behind a RAID controller. Like a SATA disk it has no serial in Talos, and 16 characters of its model. */
+/** A disk behind a RAID controller. As with SATA, Talos reports no serial and only 16 characters of the model. */
 const dataSas: DiskScenario = {
   name: 'sda',
   path: '/dev/sda',
@@ -64,7 +64,7 @@ const dataSas: DiskScenario = {
   signatures: [],
 };
 
-/** A server that had another life: what is on its disk is what the operator has to agree to lose. */
+/** A disk with an earlier Linux install. The operator has to confirm that it is wiped. */
 const oldServerDisk: DiskScenario = {
   name: 'sda',
   path: '/dev/sda',
@@ -134,7 +134,7 @@ export const demoMachines: readonly DemoMachine[] = [
   }),
 ];
 
-/** Three control planes, three workers, and a machine that nobody knows, on the loopback network 127.77.0.0/16. */
+/** Three control planes, three workers and one unknown machine on the loopback network 127.77.0.0/16. */
 export function demoScenario(options: DemoOptions): RackScenario {
   const talosVersion = options.talosVersion ?? 'v1.13.9';
   const build = (machine: Omit<DemoMachine, 'role' | 'address' | 'selector'>, link: string): MachineScenario => {

@@ -9,7 +9,7 @@ import type { MachineFault, MachineScenario } from './scenario.ts';
 const ports = { clock: nodeClock, random: nodeRandom };
 
 export interface LabWish {
-  /** Second octet of the lab's loopback addresses: test files that run at the same time take different ones. */
+  /** Second octet of the lab's loopback addresses. Test files that run concurrently need different values. */
   readonly net: number;
   readonly controlPlanes?: number;
   readonly workers?: number;
@@ -51,7 +51,7 @@ function machine(wish: LabWish, name: string, number: number): MachineScenario {
   };
 }
 
-/** The rack file of those machines; the first disk of each is the one that Talos goes on. */
+/** The rack spec for these machines. Talos is installed on the first disk of each. */
 export function labSpec(wish: LabWish, machines: readonly MachineScenario[]): RackSpec {
   return rackSpecSchema.parse({
     apiVersion: 'rackwright.dev/v1alpha1',
@@ -73,7 +73,9 @@ export function labSpec(wish: LabWish, machines: readonly MachineScenario[]): Ra
   });
 }
 
-/** Secrets with everything that the lab looks at; making the service account's RSA key would take a second. */
+/**
+ * Cluster secrets for the lab. The service account key is a placeholder, because generating an RSA key takes a second.
+ */
 export async function labSecrets(): Promise<TalosSecrets> {
   const [osCa, etcdCa, kubernetesCa, aggregatorCa] = await Promise.all([
     createAuthority({ kind: 'ed25519', organization: 'talos' }, ports),

@@ -21,7 +21,10 @@ import type { RackScenario } from './scenario.ts';
 import { type SimRack, startRack } from './sim-rack.ts';
 import { shareTime } from './time/shared-time.ts';
 
-/** A small rack beside a real boot server, switched off; `cp-1` … and `node-1` …, each with a system and a data disk. */
+/**
+ * A small powered-off rack and a real boot server. The machines `cp-1` … and `node-1` … each have a system disk and a
+ * data disk.
+ */
 export interface Lab {
   readonly rack: SimRack;
   readonly boots: BootService;
@@ -29,18 +32,18 @@ export interface Lab {
   readonly keys: TalosKeys;
   leased(name: string): string;
   address(name: string): string;
-  /** What the boot server is to do with a machine; it boots everybody at first. */
+  /** Sets a machine's boot intent. The default is `boot`. */
   decide(name: string, intent: BootIntent['kind']): void;
   config(name: string): Promise<string>;
-  /** Gives the machine its config once it is in maintenance mode. */
+  /** Applies the machine's config once it is in maintenance mode. */
   install(name: string): Promise<void>;
   client(address: string, keys?: TalosKeys): TalosClient;
-  /** Asks once a second of the rack's time until there is an answer; the last error when there is none in some minutes. */
+  /** Retries once per simulated second until the call succeeds. Throws the last error after 200 retries. */
   eventually<T>(ask: () => Promise<T>): Promise<T>;
   close(): Promise<void>;
 }
 
-/** How many times as fast as ours the time of the rack may go; the boot server lives in ours. */
+/** Maximum speed of simulated time relative to real time. The boot server runs in real time. */
 const speed = 50;
 
 export async function startLab(wish: LabWish): Promise<Lab> {

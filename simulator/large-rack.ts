@@ -20,7 +20,7 @@ export interface LargeRackOptions {
 const network = '127.106';
 const gigabyte = 10n ** 9n;
 const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0');
-/** 200 hosts of each /24, so that the addresses of 1,000 machines look like those of a few racks. */
+/** Uses 200 hosts of each /24, so that the addresses of 1,000 machines resemble those of a few racks. */
 const addressIn = (first: number, index: number) =>
   `${network}.${first + Math.floor(index / 200)}.${20 + (index % 200)}`;
 const nameOf = (index: number) => `m-${String(index + 1).padStart(4, '0')}`;
@@ -80,7 +80,7 @@ export function largeRack({ machines, speed, bootServer, httpPort, ...paths }: L
         interface: 'lo',
         subnet: '127.0.0.0/8',
         vip: `${network}.0.10`,
-        trustedBecause: 'loopback is inside of this computer',
+        trustedBecause: 'loopback traffic never leaves this computer',
       },
       boot: { uki: { amd64: paths.ukiPath }, ports: { dhcp, proxyDhcp, tftp, http: httpPort } },
       cluster: { cni: 'none' },

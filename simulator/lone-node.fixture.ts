@@ -14,46 +14,49 @@ import { noCounts } from './statistics.ts';
 import { MachineTime } from './time/machine-time.ts';
 import { shareTime } from './time/shared-time.ts';
 
-/** One control plane without a rack, firmware or boot server: from its kernel on. */
+/** A single control plane that starts at the kernel, without a rack, firmware or boot server. */
 export interface LoneNode {
   readonly address: string;
   readonly keys: TalosKeys;
-  /** The boot that runs. */
+  /** The current boot. */
   readonly node: TalosNode;
   readonly disks: SimDisk[];
-  /** A config for it. */
+  /** A machine config for the node. */
   readonly config: string;
-  /** Happens so many times from now on. */
+  /** Injects a fault for the next `times` occurrences. */
   inflict(fault: LimitedFault, times: number): void;
-  /** Resolves with the next boot, when it has begun. */
+  /** Resolves when the next boot starts. */
   nextBoot(): Promise<TalosNode>;
-  /** Off and on again: it starts from its disk. */
+  /** Powers the machine off and on; it boots from its disk. */
   powerCycle(): Promise<void>;
-  /** Resolves when the API answers at this address, its own when left out. */
+  /** Resolves when the API is reachable at this address (default: the node's). */
   served(address?: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** The config without the setting that keeps etcd off the shared address. */
+/** Removes `advertisedSubnets` from a config, so that etcd also listens on the VIP. */
 export const etcdOnVip = (config: string): string => config.replace(/ +advertisedSubnets:\n(?: +- .*\n)+/, '');
 
-/** Resolves when its API answers. `net` is the second octet of its address, as for a lab. `isInstalled`: from a disk that holds a config. */
+/**
+ * Resolves when the node's API is reachable. `net` is the second octet of its address, as for a lab. With
+ * `isInstalled`, it boots from a disk that has a config.
+ */
 export async function startLoneNode(wish: {
   readonly net: number;
   readonly talosVersion: string;
   readonly isInstalled: boolean;
-  /** 50 when left out. */
+  /** Default: 50. */
   readonly speed?: number;
   readonly faults?: NonNullable<LabWish['faults']>;
-  /** Changes the text of its config. */
+  /** Edits the text of the machine config. */
   readonly patch?: (config: string) => string;
 }): Promise<LoneNode> {
   const { talosVersion, isInstalled, speed = 50, patch = (text: string): string => text } = wish;
   const [machine] = labMachines(wish);
-  if (machine === undefined) throw new RangeError('a lab has a control plane');
+  if (machine === undefined) throw new RangeError('the lab has no control plane');
   const spec = labSpec(wish, [machine]);
   const [own] = spec.machines;
-  if (own === undefined) throw new RangeError('a rack file has a machine');
+  if (own === undefined) throw new RangeError('the rack file has no machine');
   const secrets = await labSecrets();
   const keys = await createAdminKeys(secrets, { clock: nodeClock, random: nodeRandom });
   const disks = machine.disks.map((disk) => new SimDisk(disk));
@@ -113,7 +116,7 @@ export async function startLoneNode(wish: {
   return {
     ...{ keys, disks, config, address },
     get node() {
-      if (node === undefined) throw new Error('it never booted');
+      if (node === undefined) throw new Error('the node has not booted');
       return node;
     },
     inflict: (fault, times) => void left.set(fault, times),

@@ -3,23 +3,26 @@ import { demoMachines, demoSubnet, demoVip } from './demo-rack.ts';
 import { bmcAddressOf } from './scenario.ts';
 
 export interface DemoRackFile {
-  /** Paths as they are written into the file: absolute, or relative to it. */
+  /** Paths as written into the rack file: absolute, or relative to it. */
   readonly ukiPath: string;
   readonly fluxManifestPath: string;
-  /** Unprivileged ones, as the scenario's boot server place names them. */
+  /** Unprivileged ports that match the scenario's `bootServer`. */
   readonly ports: { readonly dhcp: number; readonly proxyDhcp: number; readonly tftp: number; readonly http: number };
   readonly talosVersion?: string;
   readonly kubernetesVersion?: string;
-  /** `none` when left out: Flux brings the pod network. */
+  /** Default: `none`, so that Flux installs the CNI. */
   readonly cni?: 'none' | 'flannel';
-  /** Names of the machines whose large disk is for data. */
+  /** Names of the machines whose large disk becomes a storage pool. */
   readonly pooled?: readonly string[];
   readonly fluxUrl?: string;
-  /** Machines have management controllers. */
+  /** Gives every machine a BMC. */
   readonly bmc?: { readonly port: number; readonly certificate: string };
 }
 
-/** The rack file for the machines of `demoScenario`: real input of the real command. The stranger is not in it. */
+/**
+ * Renders the rack file for the machines of `demoScenario`, except the unknown one. It is ordinary input for the real
+ * command.
+ */
 export function renderDemoRackFile(options: DemoRackFile): string {
   const file = {
     apiVersion: 'rackwright.dev/v1alpha1',
@@ -31,17 +34,17 @@ export function renderDemoRackFile(options: DemoRackFile): string {
       interface: 'lo',
       subnet: demoSubnet,
       vip: demoVip,
-      // Without it nobody would get keys under --yes whose certificate was not compared with his console.
-      trustedBecause: 'loopback is inside of this computer',
+      // Without this, --yes sends no keys to a machine whose certificate was not verified against its console.
+      trustedBecause: 'loopback traffic never leaves this computer',
     },
     boot: { uki: { amd64: options.ukiPath }, ports: options.ports },
     cluster: { cni: options.cni ?? 'none' },
-    // Nobody answers there, so that nobody outside of this computer is asked for an image.
+    // An unreachable loopback mirror, so that no image is requested from outside this computer.
     registries: { mirrors: { 'ghcr.io': { endpoints: ['http://127.77.0.5:5000'], fallback: false } } },
     machines: demoMachines.map(({ name, role, mac, uuid, address, leasedAddress, selector }, index) => ({
       name,
       role,
-      // Either is enough; the demo shows both.
+      // Either identifies a machine; the demo shows both.
       ...(index % 2 === 0 ? { uuid } : { mac }),
       address,
       disk: selector,

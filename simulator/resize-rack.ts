@@ -2,7 +2,7 @@ import { parse, stringify } from 'yaml';
 import { parseMac } from '../core/values/mac-address.ts';
 import type { RackScenario } from './scenario.ts';
 
-/** How many of each a rack has, and which Talos it boots and installs. */
+/** The machine counts of a rack, and the versions that it boots and installs. */
 export interface RackSize {
   readonly controlPlanes: number;
   readonly workers: number;
@@ -16,7 +16,7 @@ interface RackFileText {
   machines: { name: string; role: string }[];
 }
 
-/** The demo's rack with more or fewer machines: what is added is like cp-1, what is taken away is switched off for good. */
+/** The demo rack with more or fewer machines. Added control planes are copies of cp-1. */
 export function resizeScenario(
   scenario: RackScenario,
   { controlPlanes, workers, talosVersion }: RackSize,
@@ -26,7 +26,7 @@ export function resizeScenario(
   const added = Array.from({ length: Math.max(0, controlPlanes - 3) }, (_, index) => {
     const change = forMachine(index + 4);
     const mac = parseMac(change(like.mac));
-    if (mac === undefined) throw new RangeError(`${like.mac} is not changed into a MAC address`);
+    if (mac === undefined) throw new RangeError(`cannot derive a MAC address from ${like.mac}`);
     return {
       ...like,
       name: `cp-${index + 4}`,
@@ -47,7 +47,7 @@ export function resizeScenario(
   };
 }
 
-/** The rack file of such a rack. */
+/** The rack file that matches `resizeScenario`. */
 export function resizeRackFile(text: string, size: RackSize): string {
   const file = parse(text) as RackFileText;
   const like = file.machines.find(({ name }) => name === 'cp-1');
@@ -61,7 +61,7 @@ export function resizeRackFile(text: string, size: RackSize): string {
   return stringify(file);
 }
 
-/** The demo numbers its control planes 11, 12 …, at the end of whatever names them. */
+/** Rewrites the identifiers of cp-1 for another control plane. The demo's identifiers end in 11, 12 and so on. */
 const forMachine = (index: number) => (text: string) =>
   text
     .replaceAll('cp-1', `cp-${index}`)

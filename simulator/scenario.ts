@@ -1,42 +1,42 @@
 import type { MacAddress } from '../core/values/mac-address.ts';
 import type { BmcScenario } from './bmc/serve-bmc.ts';
 
-/** A rack as data: what stands in it, what is wrong with it, and where its boot server is to be found. */
+/** Describes a simulated rack: its machines, their faults and the address of its boot server. */
 export interface RackScenario {
   readonly machines: readonly MachineScenario[];
   readonly bootServer: BootServerPlace;
   readonly lan: LanScenario;
-  /** Each machine has a management controller, at `bmcAddressOf`; none has one when this is left out. */
+  /** Gives each machine a BMC at `bmcAddressOf`. Omit for no BMCs. */
   readonly bmc?: BmcScenario;
-  /** 1 is the pace of the demo (see pace.ts); 20 does the same in a twentieth of the time. */
+  /** Time scale: 1 is the pace of the demo (see `pace`), 20 is twenty times as fast. */
   readonly speed: number;
-  /** Two racks of one scenario and seed lose the same packets. */
+  /** The same scenario and seed lose the same packets. */
   readonly seed: number;
   /**
-   * With `cni: none` the pod network comes from what Flux installs: the nodes become Ready once a Flux Kustomization is.
-   * `false` models a source that holds no pod network.
+   * With `cni: none`, whether Flux installs a CNI, so that nodes become Ready once a Kustomization is. `false` models a
+   * source without a CNI.
    */
   readonly fluxBringsPodNetwork: boolean;
 }
 
-/** 127.77.2.11 for the machine that is given 127.77.1.11. */
+/** The BMC address: 127.77.2.11 for the machine that leases 127.77.1.11. */
 export const bmcAddressOf = ({ leasedAddress }: Pick<MachineScenario, 'leasedAddress'>): string =>
   leasedAddress.replace(/\.\d+(\.\d+)$/, '.2$1');
 
-/** Where the switch relays DHCP to, and which real ports stand behind the well-known ones that firmware asks. */
+/** The address that DHCP is relayed to, and the real ports behind the well-known ones that firmware uses. */
 export interface BootServerPlace {
   readonly address: string;
-  /** Behind port 67. */
+  /** Replaces port 67. */
   readonly dhcpPort: number;
-  /** Behind port 4011. */
+  /** Replaces port 4011. */
   readonly proxyDhcpPort: number;
-  /** Behind port 69. */
+  /** Replaces port 69. */
   readonly tftpPort: number;
 }
 
-/** The ordinary DHCP server that is on the LAN anyway. It gives addresses and knows nothing of boot files. */
+/** The LAN's existing DHCP server, which assigns addresses and sends no boot options. */
 export interface LanScenario {
-  /** False: it is switched off, and machines have an address only when the boot server gives them one. */
+  /** `false` disables it, so that machines get an address only from the boot server. */
   readonly givesAddresses?: false;
   readonly dhcpServer: string;
   readonly prefixLength: number;
@@ -45,15 +45,15 @@ export interface LanScenario {
 export interface MachineScenario {
   readonly name: string;
   readonly mac: MacAddress;
-  /** SMBIOS UUID, lower case; boards are sold on which it is the same. */
+  /** SMBIOS UUID in lower case. Some boards ship with identical UUIDs. */
   readonly uuid: string;
-  /** What the LAN's DHCP server gives it: a loopback address. The switch relays from there, too. */
+  /** The loopback address that the LAN's DHCP server assigns. It is also the relay's source address. */
   readonly leasedAddress: string;
   /** Name of its one network link. */
   readonly link: string;
   readonly disks: readonly DiskScenario[];
   readonly firmware: FirmwareScenario;
-  /** Of the UKI that it boots from the network, with the leading v. */
+  /** Version of the network-booted UKI, with the leading v. */
   readonly talosVersion: string;
   readonly faults: readonly MachineFault[];
 }
@@ -74,12 +74,12 @@ export interface DiskScenario {
   readonly sizeBytes: bigint;
   readonly transport: string;
   readonly rotational: boolean;
-  /** What is on it when the machine is bought. */
+  /** The disk's initial contents. */
   readonly signatures: readonly Signature[];
 }
 
 export interface Signature {
-  /** 0 is the disk as a whole, 1 its first partition. */
+  /** 0 is the whole disk, 1 its first partition. */
   readonly partition: number;
   /** As Talos names it: gpt, ext4, xfs, vfat, lvm2-pv … */
   readonly name: string;
@@ -88,34 +88,34 @@ export interface Signature {
 }
 
 export type MachineFault =
-  /** This share of the UDP datagrams on the machine's own cable is lost, in both directions. */
+  /** This fraction of the machine's UDP datagrams is lost, in both directions. */
   | { readonly kind: 'lossy'; readonly rate: number }
-  /** It never comes on. */
+  /** The machine never boots. */
   | { readonly kind: 'dead' }
-  /** The installer image cannot be pulled this many times; the disk stays as it was. */
+  /** Pulling the installer image fails this many times; the disk is unchanged. */
   | { readonly kind: 'install-fails'; readonly times: number }
-  /** So many installers end with an error after they have made the partitions: META is left, and no config. */
+  /** The installer fails this many times after partitioning, leaving META but no config. */
   | { readonly kind: 'installer-fails'; readonly times: number }
-  /** So many installs end with an empty STATE partition, so that the machine comes back in maintenance mode. */
+  /** This many installs leave STATE empty, so the machine returns to maintenance mode. */
   | { readonly kind: 'back-in-maintenance'; readonly times: number }
-  /** So many installers of an upgrade end with an exit code other than 0. */
+  /** The installer of an upgrade exits non-zero this many times. */
   | { readonly kind: 'upgrade-fails'; readonly times: number }
-  /** The installer does all its work, and its caller hears nothing of the end: a stream that is half open. */
+  /** The installer completes, but its stream hangs half-open and never reports the exit code. */
   | { readonly kind: 'upgrade-unheard'; readonly times: number }
-  /** So many upgraded systems fail early in their boot, and Talos itself goes back to the one before. */
+  /** This many upgrades fail early in their boot, and Talos falls back to the previous version. */
   | { readonly kind: 'upgrade-panics'; readonly times: number }
   /**
-   * So many upgraded systems never come up. Nothing goes back by itself: after a power cycle they start again, until somebody
-   * picks the other entry in the boot menu; and that does not change the default.
+   * This many upgrades hang during boot, with no automatic fallback. They hang again after a power cycle unless the
+   * other entry is selected in the boot menu, which does not change the default.
    */
   | { readonly kind: 'upgrade-hangs'; readonly times: number }
-  /** So many times it is told to reboot and stops half-way: it answers that it reboots, until somebody switches it off. */
+  /** This many reboots hang during shutdown: the node reports that it is rebooting until it is powered off. */
   | { readonly kind: 'shutdown-hangs'; readonly times: number }
-  /** So many boots from its disk end in a reset before Talos is up, so that firmware asks the network again. */
+  /** This many boots from disk reset before Talos is up, so the firmware tries the network again. */
   | { readonly kind: 'reboot-loop'; readonly times: number }
   /**
-   * Its clock is so many seconds ahead of everybody's; negative: behind. Its time server agrees with that, or sets it right
-   * during that boot of Talos (1 is the first, in maintenance mode); when left out it reaches none.
+   * The clock is this many seconds ahead (negative: behind). The NTP server either has the same error or corrects the
+   * clock during the given Talos boot (1 is the first, in maintenance mode). Without `timeServer`, none is reachable.
    */
   | {
       readonly kind: 'clock-skew';

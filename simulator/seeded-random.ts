@@ -2,13 +2,13 @@ import type { Random } from '../core/ports.ts';
 import type { Millis } from '../core/values/millis.ts';
 import { millis } from '../core/values/millis.ts';
 
-/** Chance that repeats itself: the same seed gives the same machines, the same losses and the same hesitations. */
+/** Deterministic randomness: the same seed gives the same IDs, packet loss and jitter. */
 export interface SeededRandom extends Random {
   /** At least 0, below 1. */
   fraction(): number;
-  /** All 64 bits used, never 0: etcd's member IDs are of this kind. */
+  /** A non-zero 64-bit value, like an etcd member ID. */
   uint64(): bigint;
-  /** The span give or take a fifth, so that machines do not move in step. */
+  /** The span with up to 20% jitter, so that machines do not run in lockstep. */
   around(span: Millis): Millis;
 }
 

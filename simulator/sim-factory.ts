@@ -3,23 +3,23 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** What goes wrong with an answer of the factory; each is used up by one request for that path. */
+/** A fault injected into an image response. Each applies to one request for its path. */
 export type FactoryTrouble =
-  /** The connection is cut after so many bytes of the body. */
+  /** The connection is closed after this many bytes of the body. */
   | { readonly kind: 'cut'; readonly afterBytes: number }
-  /** It promises more or fewer bytes than there are. */
+  /** Content-Length is larger or smaller than the body. */
   | { readonly kind: 'wrong-length'; readonly contentLength: number }
   | { readonly kind: 'status'; readonly status: number };
 
 /**
- * An Image Factory over real HTTP: schematics are known once they were posted, images are served with their length, an
- * ETag and ranges, and what is wrong is said in plain text.
+ * A simulated Image Factory over real HTTP. It stores posted schematics, serves images with Content-Length, ETag and
+ * range support, and reports errors in plain text.
  */
 export class SimFactory {
   /** Contents by `SCHEMATIC/VERSION/NAME`. */
   readonly images = new Map<string, Uint8Array>();
   readonly schematics = new Map<string, string>();
-  /** `GET /image/… bytes=10-` and so on, in order. */
+  /** The request log, with entries such as `GET /image/… bytes=10-`. */
   readonly requests: string[] = [];
   readonly #troubles = new Map<string, FactoryTrouble[]>();
   readonly #server = createServer((request, response) => void this.#answer(request, response));
@@ -86,7 +86,7 @@ export class SimFactory {
       response.end(body);
       return;
     }
-    // What was sent has to arrive before the connection goes away.
+    // Flush the partial body before closing the connection.
     const sent = trouble.kind === 'cut' ? body.subarray(0, trouble.afterBytes) : body.subarray(0, length);
     response.write(sent, () => request.socket.destroySoon());
   }

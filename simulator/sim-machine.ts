@@ -21,12 +21,12 @@ import { aborted, stillOnAfter } from './time/still-on.ts';
 interface RackOfMachine {
   readonly scenario: RackScenario;
   readonly clock: Clock;
-  /** For waits on the boot server, which lives at its own pace. */
+  /** Clock for timeouts on the boot server, which does not run at the simulation's speed. */
   readonly patientClock: Clock;
   readonly fabric: ClusterFabric;
 }
 
-/** One machine of the rack: power, firmware, disks, and the Talos that runs on it. Its disks outlive its power. */
+/** One simulated machine: power, firmware, disks and Talos. Disk contents survive a power cycle. */
 export class SimMachine {
   readonly scenario: MachineScenario;
   readonly disks: SimDisk[];
@@ -53,7 +53,7 @@ export class SimMachine {
     return this.#power !== undefined;
   }
 
-  /** As its management controller is told; its firmware tries the network first anyway. */
+  /** Counts a BMC network boot override. The firmware tries the network first anyway. */
   netbootOnce(): void {
     this.#counters.networkOverrides += 1;
   }
@@ -65,13 +65,13 @@ export class SimMachine {
     const life = this.#fault('dead') === undefined ? this.#live(off.signal).catch(onCrash) : aborted(off.signal);
     const power = { off, life };
     this.#power = power;
-    // A machine that was shut down can be switched on again.
+    // A machine that shut itself down can be powered on again.
     void life.then(() => {
       if (this.#power === power) this.#power = undefined;
     });
   }
 
-  /** Resolves when everything that ran on it has ended and its sockets are closed. */
+  /** Resolves when the machine has stopped and its sockets are closed. */
   async powerOff(): Promise<void> {
     const power = this.#power;
     power?.off.abort();
@@ -79,7 +79,7 @@ export class SimMachine {
     this.#power = undefined;
   }
 
-  /** It stands still with its power on, as a board does whose kernel has died. */
+  /** Freezes the machine with its power on, as after a kernel crash. */
   async hang(): Promise<void> {
     await this.powerOff();
     const off = new AbortController();
@@ -91,7 +91,7 @@ export class SimMachine {
     ailments[ailment](this.#node);
   }
 
-  /** Boot order: network, then the disk, then from the beginning. */
+  /** Boot order: network, then disk, then start over. */
   async #live(signal: AbortSignal): Promise<void> {
     const host = this.#host;
     const world = this.#worldFor(host, signal);
@@ -109,7 +109,7 @@ export class SimMachine {
     }
   }
 
-  /** Only where somebody could see it, and has a choice. */
+  /** Shows the boot menu only if there is a serial console and more than one entry. */
   async #showMenu(signal: AbortSignal): Promise<void> {
     const { bmc } = this.#rack.scenario;
     const boot = this.disks.find(({ install }) => install !== undefined)?.install?.boot;

@@ -36,10 +36,10 @@ export interface LeafWish {
   readonly hours: number;
 }
 
-/** Talos writes Ed25519 keys under a label of its own, with ordinary PKCS #8 inside. */
+/** Talos labels Ed25519 keys with its own PEM type, but the content is ordinary PKCS #8. */
 const opensslPem = (pem: string) => pem.replaceAll('ED25519 PRIVATE KEY', 'PRIVATE KEY');
 
-/** A certificate for a new key of the same kind as the authority's. Throws when the authority's PEM is not one. */
+/** Issues a certificate for a new key of the same algorithm as the CA's. Throws if the CA's PEM is invalid. */
 export async function issueLeaf(authority: Identity, wish: LeafWish, clock: Clock): Promise<Identity> {
   const issuer = new X509Certificate(authority.cert);
   const issuerKey = createPrivateKey(opensslPem(authority.key));
@@ -72,10 +72,7 @@ export async function issueLeaf(authority: Identity, wish: LeafWish, clock: Cloc
   return { cert: `${certificate.toString('pem')}\n`, key };
 }
 
-/**
- * What a node shows in maintenance mode: a leaf under an authority that lives in memory for this one boot and is not
- * sent along, so that nobody can verify it.
- */
+/** The maintenance mode certificate. Its CA is ephemeral and never sent, so clients cannot verify the chain. */
 export async function maintenanceIdentity(names: readonly string[], clock: Clock): Promise<Identity> {
   const keys = await createPair({ name: 'Ed25519' });
   const authority = await X509CertificateGenerator.createSelfSigned({
@@ -99,7 +96,7 @@ export async function maintenanceIdentity(names: readonly string[], clock: Clock
   );
 }
 
-/** How Talos names a certificate on its console: SHA-256 of its public key (SubjectPublicKeyInfo) in base64. */
+/** The fingerprint that Talos prints on its console: the base64 SHA-256 of the SubjectPublicKeyInfo. */
 export const fingerprintOf = ({ cert }: Identity): string =>
   createHash('sha256')
     .update(new NodeCertificate(cert).publicKey.export({ type: 'spki', format: 'der' }))
@@ -123,7 +120,7 @@ function algorithmsOf(key: KeyObject): [{ name: string; namedCurve?: string }, {
       ];
 }
 
-/** From now on, as Talos dates them, without slack for clocks that differ. */
+/** Validity starts now, with no allowance for clock skew, as in Talos. */
 function lifeOf(clock: Clock, hours: number): { notBefore: Date; notAfter: Date } {
   const notBefore = clock.now();
   return { notBefore, notAfter: new Date(notBefore.getTime() + hours * 3_600_000) };

@@ -15,38 +15,38 @@ import { scaledClock } from './time/scaled-clock.ts';
 import { systemClock } from './time/system-clock.ts';
 
 export interface SimRack {
-  /** Presses every power button that is not pressed yet. */
+  /** Powers on every machine that is off. */
   powerOn(): void;
-  /** The machine of that name, to switch it on or off alone, and to exchange its disks. */
+  /** Controls one machine's power, disks and failures. */
   machine(name: string): {
     readonly disks: SimDisk[];
     readonly isOn: boolean;
     powerOn(): void;
     powerOff(): Promise<void>;
-    /** It answers nobody any more, and has power. */
+    /** Freezes the machine: it is powered on but unreachable. */
     hang(): Promise<void>;
     ail(ailment: SimAilment): void;
   };
-  /** No Kubernetes API answers from now on, or all do again; etcd goes on. Resolves when that is so. */
+  /** Stops or restarts all Kubernetes API servers, leaving etcd running. Resolves when the change has taken effect. */
   setKubernetes(state: 'up' | 'down'): Promise<void>;
-  /** Every member of etcd raises the alarm NOSPACE. */
+  /** Raises the NOSPACE alarm on every etcd member. */
   fillEtcd(): void;
   statistics(): RackStatistics;
-  /** Ends everything and closes every socket. Rejects when a part of the simulation itself broke. */
+  /** Stops everything and closes all sockets. Rejects if a part of the simulator crashed. */
   close(): Promise<void>;
 }
 
 /**
- * At this speed a machine still waits longer for a lost TFTP packet than a boot server takes to send it again, also one
- * that lives in our own time: RFC 1350 leaves that to the server, and one second is usual.
+ * The maximum speed of network timeouts. At this speed a machine still waits longer for a lost TFTP packet than a
+ * real-time boot server takes to retransmit it: RFC 1350 leaves that to the server, and one second is usual.
  */
 const fastestPatience = 4;
 
 /**
- * A rack of simulated machines on loopback addresses, all switched off. It meets the installer only on sockets: DHCP,
- * TFTP and HTTP of the boot server, the Talos API on port 50000 of each machine, the Kubernetes API on port 6443 of each
- * control plane and of the VIP. Rejects when another rack holds the addresses. `clock`: of its machines, already at the
- * scenario's speed; this computer's when left out.
+ * Starts a rack of powered-off simulated machines on loopback addresses. It interacts with Rackwright only through
+ * sockets: the boot server's DHCP, TFTP and HTTP, the Talos API on port 50000 of each machine, and the Kubernetes API
+ * on port 6443 of each control plane and the VIP. Rejects if another rack uses the addresses. `clock` must already run
+ * at the scenario's speed; the default is the scaled system clock.
  */
 export async function startRack(
   scenario: RackScenario,
@@ -133,16 +133,16 @@ export async function startRack(
       await Promise.all(machines.map((machine) => machine.powerOff()));
       await Promise.all(controllers);
       await place.close();
-      if (crashes.length > 0) throw new AggregateError(crashes, 'the simulated rack broke');
+      if (crashes.length > 0) throw new AggregateError(crashes, 'the simulated rack crashed');
     },
   };
 }
 
-/** Takes the rack's addresses for as long as it stands, so that a second rack says so at once instead of half working. */
+/** Reserves the rack's addresses while it runs, so that a second rack fails at once instead of partly working. */
 async function holdPlace(address: string): Promise<{ close(): Promise<void> }> {
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (reason) => reject(new Error(`a rack stands on ${address} already`, { cause: reason })));
+    server.once('error', (reason) => reject(new Error(`a simulated rack is already running on ${address}`, { cause: reason })));
     server.listen(50_000, address, resolve);
   });
   return {

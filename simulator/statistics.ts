@@ -1,11 +1,11 @@
 import type { Departure } from './cluster-fabric.ts';
 
-/** What happened to a machine, counted where it happens, for assertions such as "no second wipe". */
+/** Per-machine counters for assertions such as "no second wipe". */
 export interface MachineCounters {
   powerOns: number;
-  /** Network boots whose file arrived whole. */
+  /** Network boots whose file was downloaded completely. */
   networkBoots: number;
-  /** How often its management controller was told to boot it from the network next. */
+  /** One-time network boot overrides set through the BMC. */
   networkOverrides: number;
   /** Boots of Talos, from the network or the disk. */
   talosBoots: number;
@@ -17,14 +17,14 @@ export interface MachineCounters {
 
 export interface RackStatistics {
   readonly machines: ReadonlyMap<string, MachineStatistics>;
-  /** Bootstrap calls that a node accepted: each made an etcd cluster. */
+  /** Accepted Bootstrap calls, each of which created an etcd cluster. */
   readonly bootstraps: number;
   readonly refusedBootstraps: number;
-  /** Requests to take a member out of an etcd that has no majority, or would have none then. */
+  /** Member removal requests made while etcd had no quorum, or that would have lost it. */
   readonly rashRemovals: number;
-  /** Machines that joined etcd under the name of a member that it still had. */
+  /** Nodes that joined etcd under the name of an existing member. */
   readonly usurpations: number;
-  /** Control planes that were told to go down, in their order. */
+  /** Control planes that were asked to go down, in order. */
   readonly departures: readonly Departure[];
   /** Members of all etcd clusters, in the order in which they joined. */
   readonly etcdMembers: readonly {
@@ -36,9 +36,9 @@ export interface RackStatistics {
 }
 
 export interface MachineStatistics extends Readonly<MachineCounters> {
-  /** How often an installer wrote each disk, by serial number (by path for a disk without one); 0 is listed too. */
+  /** Installs per disk, by serial number (or path if it has none). Unwritten disks are listed with 0. */
   readonly wipes: ReadonlyMap<string, number>;
-  /** Talos version of each system that an upgrade wrote beside the one that ran, in their order. */
+  /** The Talos version of each upgrade that was written, in order. */
   readonly upgrades: readonly string[];
 }
 

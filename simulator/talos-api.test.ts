@@ -14,7 +14,7 @@ import { observeTalos } from '../talos/testing/observe-talos.ts';
 import { grpcMethod } from '../talos/wire/grpc-service.ts';
 import { type Lab, startLab } from './lab.fixture.ts';
 
-/** A bare gRPC client of a node in maintenance mode, for what the room talos/ does not ask. */
+/** A raw gRPC client for a node in maintenance mode, for calls that talos/ does not make. */
 const bare = (address: string) =>
   new Client(`ipv4:${address}:50000`, credentials.createSsl(null, null, null, { rejectUnauthorized: false }), {
     'grpc.ssl_target_name_override': 'talos',
@@ -64,7 +64,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
       call.on('error', reject);
     });
 
-  it('tells a stranger its hardware and nothing sensitive', async () => {
+  it('shows an unauthenticated client its hardware but no sensitive resources', async () => {
     const maintenance = lab.client(lab.leased('cp-1'));
     const read = (namespace: string, type: string) => maintenance.cosiList({ namespace, type });
     expect(await read('hardware', 'SystemInformations.hardware.talos.dev')).toHaveLength(1);
@@ -77,7 +77,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
   });
 
   it(
-    isOld ? 'knows hardly any method in maintenance mode' : 'answers readers in maintenance mode, and only readers',
+    isOld ? 'implements few methods in maintenance mode' : 'allows only reader methods in maintenance mode',
     async () => {
       const maintenance = lab.client(lab.leased('cp-1'));
       if (isOld) await expect(maintenance.version()).rejects.toMatchObject({ code: 'talos/not-supported' });
@@ -87,7 +87,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
     },
   );
 
-  it('begins every watch with a message without events, and shows what is not there as a tombstone', async () => {
+  it('starts every watch with an empty message, and reports a missing resource as a tombstone', async () => {
     const [empty, first] = await watch('SystemDisks.block.talos.dev', 'system-disk', 2);
     expect(empty!.event).toEqual([]);
     expect(first!.event[0]).toMatchObject({ eventType: EventType.DESTROYED });
@@ -101,7 +101,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
     ]);
   });
 
-  it('refuses configs that would not install, and stays as it is', async () => {
+  it('rejects configs that could not install, without changing state', async () => {
     const good = await lab.config('cp-1');
     for (const bad of [
       'machine: {}',
@@ -118,7 +118,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
     expect((await observeTalos({ address: lab.leased('cp-1') })).stage).toBe('maintenance');
   });
 
-  it('lets nobody in without a certificate of its cluster once it is configured', async () => {
+  it('requires a client certificate of its cluster once configured', async () => {
     await lab.install('cp-1');
     await lab.install('node-1');
     const address = lab.address('cp-1');
@@ -133,7 +133,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
     await lab.eventually(() => lab.client(lab.address('node-1'), lab.keys).services());
   });
 
-  it('waits for its bootstrap with etcd in Preparing, and refuses one on a worker', async () => {
+  it('keeps etcd in Preparing until bootstrapped, and refuses to bootstrap a worker', async () => {
     const controlPlane = lab.client(lab.address('cp-1'), lab.keys);
     const services = await lab.eventually(async () => {
       const shown = await controlPlane.services();

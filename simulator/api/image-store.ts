@@ -6,8 +6,8 @@ import { isSince } from '../node/talos-release.ts';
 import { Refusal } from './talos-call.ts';
 
 /**
- * The Talos version that an installer image brings, told by its tag; `undefined` for one that no registry has, as
- * Talos' own installer from 1.14 on.
+ * The Talos version in an installer image's tag. `undefined` for an unpublished image, such as the plain installer from
+ * 1.14 on.
  */
 export function versionOf(image: string): string | undefined {
   const [, name = '', version] = /^(.*):(v1\.\d+\.\d+[^:/@]*)(?:@|$)/.exec(image) ?? [];
@@ -15,20 +15,23 @@ export function versionOf(image: string): string | undefined {
   return isPublished ? version : undefined;
 }
 
-/** The schematic of the Image Factory that an installer image was made by; `undefined` for a plain one. */
+/** The Image Factory schematic ID of an installer image; `undefined` for the plain installer. */
 export const schematicOf = (image: string): string | undefined =>
   /\/(?:metal-)?installer(?:-secureboot)?\/([0-9a-f]{64}):/.exec(image)?.[1];
 
 const plainInstaller = 'ghcr.io/siderolabs/installer';
 const emptySchematic = '376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba';
 
-/** What Talos installs itself from when its config names no image (pkg/images). */
+/** The installer image that Talos uses when the machine config names none (pkg/images). */
 export const defaultInstaller = (talosVersion: string): string =>
   isSince(talosVersion, 14)
     ? `factory.talos.dev/metal-installer/${emptySchematic}:${talosVersion}`
     : `${plainInstaller}:${talosVersion}`;
 
-/** The name of a containerd and its namespace, as keys of the node's images; throws for those that are not there. */
+/**
+ * The key prefix in `node.images` for a containerd instance and namespace. Throws if the instance is unsupported or not
+ * running.
+ */
 export function storeOf(node: TalosNode, instance: ContainerdInstance | undefined): string {
   const { driver, namespace } = instance ?? {
     driver: ContainerDriver.CONTAINERD,
@@ -44,7 +47,7 @@ export function storeOf(node: TalosNode, instance: ContainerdInstance | undefine
   return `${isCri ? 'cri' : 'inmem'}/${namespace}`;
 }
 
-/** The reference with its digest. Same content everywhere: the digest comes from the name. */
+/** Appends a digest to the reference. It is derived from the name, so it is the same on every node. */
 export function digested(image: string): string {
   return image.includes('@sha256:') ? image : `${image}@sha256:${createHash('sha256').update(image).digest('hex')}`;
 }

@@ -1,7 +1,7 @@
 import type { EntryChange } from '../disk/boot-entries.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
 
-/** What the installer of Talos 1.13 writes on a machine with UEFI before it changes anything. */
+/** Output of the Talos 1.13 installer on a UEFI machine before it changes anything. */
 export const preflightOutput = (version: string, running: string): readonly string[] => [
   `running Talos installer ${version}`,
   'running pre-flight checks',
@@ -9,7 +9,7 @@ export const preflightOutput = (version: string, running: string): readonly stri
   'all pre-flight checks successful',
 ];
 
-/** And while it puts a system beside another one. `selected`: EFI variable LoaderEntrySelected. */
+/** Output of the installer during an upgrade. `selected` is the EFI variable LoaderEntrySelected. */
 export function upgradeOutput(
   disk: SimDisk,
   version: string,
@@ -38,7 +38,7 @@ export function upgradeOutput(
   ];
 }
 
-/** Each line with the time before it, as Go's log package writes it. */
+/** Prefixes each line with a timestamp in the format of Go's log package. */
 export const stamped = (lines: readonly string[], at: Date): string => {
   const time = at.toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
   return lines.map((line) => `${time} ${line}\n`).join('');

@@ -4,13 +4,13 @@ import type { TalosNode } from '../node/talos-node.ts';
 /** The API of a configured node. */
 export interface NodeApi {
   readonly node: TalosNode;
-  /** Aborted when it goes down. */
+  /** Aborted when the API goes down. */
   readonly gone: AbortSignal;
 }
 
 const racks = new WeakMap<ClusterFabric, Set<NodeApi>>();
 
-/** A configured node's API answers from now on, until the signal. */
+/** Registers a configured node's API as reachable until `api.gone` aborts. */
 export function apiUp(api: NodeApi): void {
   const { fabric } = api.node.host;
   const apis = racks.get(fabric) ?? new Set();
@@ -18,6 +18,6 @@ export function apiUp(api: NodeApi): void {
   api.gone.addEventListener('abort', () => apis.delete(api), { once: true });
 }
 
-/** The API that a control plane of this rack finds at that address or host name. */
+/** Resolves an address or hostname to the API that a control plane in this rack would proxy to. */
 export const apiAt = (fabric: ClusterFabric, name: string): NodeApi | undefined =>
   [...(racks.get(fabric) ?? [])].find(({ node }) => node.address === name || node.hostname === name);

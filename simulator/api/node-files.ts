@@ -3,7 +3,7 @@ import type { TalosNode } from '../node/talos-node.ts';
 
 export const memoryKiB = 32_768_000;
 
-/** The files of a node by path, with the directories above them. */
+/** The node's files and their parent directories, by path. */
 export function filesOf(node: TalosNode): ReadonlyMap<string, Uint8Array | 'directory'> {
   const { host, config, systemDisk } = node;
   const install = systemDisk?.install;
@@ -24,7 +24,7 @@ export function filesOf(node: TalosNode): ReadonlyMap<string, Uint8Array | 'dire
   put('/etc/os-release', `NAME="Talos"\nID=talos\nVERSION_ID=${node.version}\n`);
   put('/etc/hostname', `${node.hostname}\n`);
   for (const [name, value] of efiVariables(node)) {
-    // Four bytes of attributes, and a C string of 16-bit characters.
+    // Four attribute bytes, then a NUL-terminated UTF-16 string.
     put(`/sys/firmware/efi/efivars/${name}-${loader}`, Buffer.from(`\x07\0${value}\0`, 'utf16le'));
   }
   makeDirectory('/var');
@@ -41,7 +41,7 @@ export function filesOf(node: TalosNode): ReadonlyMap<string, Uint8Array | 'dire
   return files;
 }
 
-/** The vendor GUID of the variables of systemd-boot. */
+/** Vendor GUID of the systemd-boot EFI variables. */
 const loader = '4a67b082-0a4c-41cf-b6c7-440b29bb8c4f';
 
 function efiVariables({ systemDisk }: TalosNode): readonly (readonly [string, string])[] {

@@ -1,14 +1,17 @@
 import type { BootEnd, Stage } from '../node/talos-host.ts';
 
-/** Something that takes a configured node down, as it was asked for over its API. */
+/** An API request that takes a configured node down. */
 export interface PowerAction {
   readonly sequence: 'reboot' | 'shutdown' | 'reset' | 'upgrade';
-  /** Marks its events. */
+  /** Actor ID of the action's events. */
   readonly actorId: string;
   readonly stage: Stage;
-  /** While services still run, until the machine loses its power. If it fails the sequence has failed, and the node reboots as it is. */
+  /**
+   * Runs while services are still up; `power` aborts on power loss. If it throws, the sequence fails and the node
+   * reboots unchanged.
+   */
   readonly prepare?: (power: AbortSignal) => unknown;
-  /** When nothing runs any more. */
+  /** Runs after all services have stopped. */
   readonly finish?: () => void;
   readonly end: BootEnd;
 }

@@ -15,11 +15,11 @@ type Phase = readonly [phase: string, ...tasks: string[]];
 const stopEverything: Phase = ['stopEverything', 'stopAllServices'];
 
 /**
- * What Talos v1.13.9 does in each sequence, up to a phase in which it takes its time. Of a reset, a shutdown and an upgrade
- * nothing was recorded: here they go as a reboot does.
+ * The phases of each sequence in Talos v1.13.9, split at the long-running ones. Reset, shutdown and upgrade were not
+ * recorded and reuse the phases of a reboot.
  */
 export const phases = {
-  /** Waits for a config. */
+  /** The last phase waits for a machine config. */
   initialize: [
     ['systemRequirements', 'enforceKSPPRequirements'],
     ['earlyServices', 'startContainerd', 'startUdevd', 'startMachined', 'startApid', 'startAuditd', 'startSyslogd'],
@@ -63,7 +63,7 @@ export const phases = {
   ],
 } as const satisfies Readonly<Record<string, readonly Phase[]>>;
 
-/** One sequence of a node, as its events tell it. It begins when it is made. */
+/** Publishes the events of one Talos sequence. The constructor starts the sequence. */
 export class Sequence {
   readonly #events: NodeEvents;
   readonly #name: string;
@@ -77,7 +77,7 @@ export class Sequence {
     this.#tell(SequenceAction.START);
   }
 
-  /** Through these phases, and stays in the last one. */
+  /** Runs through these phases and leaves the last one open. */
   go(ahead: readonly Phase[]): this {
     for (const phase of ahead) {
       this.#tellPhase('STOP');

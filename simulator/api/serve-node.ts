@@ -21,8 +21,8 @@ interface AbortableCall {
 }
 
 /**
- * A service of a node as grpc-js takes it: who may call, who is asked (the node itself or others, by metadata), and the
- * envelope around what several of them say.
+ * Adapts a node's handlers to a grpc-js service. Adds authorization, routing by the `node` and `nodes` metadata, and
+ * the per-node envelope of multi-node responses.
  */
 export function serveNode<Service extends DescService>(
   node: TalosNode,
@@ -115,7 +115,7 @@ class Wrapped {
     return (await this.#handlerOf(target, context)(request, context)) as object;
   }
 
-  /** Several nodes are asked: what one says, or what became of the question. */
+  /** Calls one target of a multi-node request and returns its messages or its error. */
   async #askForMany(target: Target, request: unknown, context: TalosCall): Promise<object[]> {
     try {
       const { messages = [] } = (await this.#ask(target, request, context)) as { messages?: object[] };
@@ -144,7 +144,7 @@ class Wrapped {
 
   #contextOf(call: Incoming, effects: (() => void)[]): TalosCall {
     const left = new AbortController();
-    // A reason of our own: Node would make an error with a stack for each call.
+    // An explicit reason keeps Node from building an Error with a stack trace for every call.
     const leave = () => left.abort('the call has ended');
     call.on('cancelled', leave);
     call.on('close', leave);
@@ -156,7 +156,7 @@ class Wrapped {
   }
 }
 
-/** With the name of who says it. Without `$typeName`, so that what is inside becomes messages, too. */
+/** Adds the responding hostname. Clears `$typeName` so that nested values are converted to messages too. */
 function answeredBy(hostname: string, message: object): object {
   return { ...message, $typeName: undefined, metadata: { hostname } };
 }
@@ -168,7 +168,7 @@ const drained = (call: ServerWritableStream<Message, Message>, signal: AbortSign
     if (signal.aborted) resolve();
   });
 
-/** What is no refusal is a mistake of the simulation: a node says so as Go says that it panicked. */
+/** Any error other than a `Refusal` is a simulator bug and is reported like a Go panic. */
 function serviceError(reason: unknown): Partial<ServiceError> {
   if (reason instanceof Refusal) return { code: reason.code, details: reason.message };
   return {

@@ -3,7 +3,7 @@ import type { NodeView } from '../node/talos-host.ts';
 import { isSince } from '../node/talos-release.ts';
 import { Refusal } from './talos-call.ts';
 
-/** What a caller needs, if not admin: Talos' own list of who may call what. */
+/** Roles allowed per method, from the Talos RBAC rules. Unlisted methods require os:admin. */
 const needs: Readonly<Record<string, readonly string[]>> = {
   ...rules(['os:admin', 'os:operator', 'os:reader'], 'machine.MachineService', [
     ...['Version', 'ServiceList', 'Events', 'Dmesg', 'Logs', 'List', 'ImageList'],
@@ -27,7 +27,7 @@ function rules(roles: readonly string[], service: string, methods: readonly stri
   return Object.fromEntries(methods.map((method) => [`${service}/${method}`, roles]));
 }
 
-/** What a reader may do in maintenance mode beside reading. */
+/** Write methods that are allowed in maintenance mode. */
 const openInMaintenance: ReadonlySet<string> = new Set([
   'machine.MachineService/ApplyConfiguration',
   'storage.StorageService/BlockDeviceWipe',
@@ -37,7 +37,7 @@ const openInMaintenance: ReadonlySet<string> = new Set([
   'machine.MDService/Destroy',
 ]);
 
-/** The server of its own that Talos before 1.13 has in maintenance mode: all that it does. */
+/** All methods of the separate maintenance mode server in Talos before 1.13. */
 const oldMaintenance: ReadonlySet<string> = new Set([
   'machine.MachineService/ApplyConfiguration',
   'storage.StorageService/BlockDeviceWipe',
@@ -51,10 +51,10 @@ const refusedInOldMaintenance: ReadonlySet<string> = new Set(
 
 type Node = Pick<NodeView, 'isConfigured' | 'version'>;
 
-/** Whether this is the small server that Talos before 1.13 has in maintenance mode. */
+/** Whether the node runs the separate maintenance mode server of Talos before 1.13. */
 export const isOldMaintenance = (node: Node): boolean => !node.isConfigured && !isSince(node.version, 13);
 
-/** Throws a refusal for a call that this node does not take from a caller with these roles. `path`: `service/Method`. */
+/** Throws a `Refusal` if these roles may not make the call on this node. `path` is `service/Method`. */
 export function refuseAccess(node: Node, path: string, roles: readonly string[]): void {
   if (isOldMaintenance(node)) {
     if (oldMaintenance.has(path)) return;
@@ -81,12 +81,12 @@ interface PeerCertificate {
   readonly valid_to: string;
 }
 
-/** What grpc-js tells of a caller's certificate. */
+/** A grpc-js call that exposes the client certificate. */
 export interface CallWithPeer {
   getAuthContext(): { sslPeerCertificate?: PeerCertificate };
 }
 
-/** Of each call, since grpc-js reads the certificate anew whenever it is asked. */
+/** Cached per call, because grpc-js parses the certificate on every access. */
 const certificates = new WeakMap<CallWithPeer, PeerCertificate | undefined>();
 
 function certificateOf(call: CallWithPeer): PeerCertificate | undefined {
@@ -94,7 +94,10 @@ function certificateOf(call: CallWithPeer): PeerCertificate | undefined {
   return certificates.get(call);
 }
 
-/** Throws a refusal when the caller's certificate is not valid by this clock; Talos breaks the handshake off. */
+/**
+ * Throws a `Refusal` if the client certificate is expired or not yet valid by the node's clock. Real Talos aborts the
+ * handshake instead.
+ */
 export function refuseUntimely(call: CallWithPeer, node: Pick<NodeView, 'isConfigured' | 'host'>): void {
   if (!node.isConfigured) return;
   const certificate = certificateOf(call);
@@ -105,8 +108,8 @@ export function refuseUntimely(call: CallWithPeer, node: Pick<NodeView, 'isConfi
 }
 
 /**
- * The roles of a caller: the organizations of its certificate. In maintenance mode everybody is a reader. Talos checks
- * the key usage during the handshake, here it is checked with the first call.
+ * The caller's roles: the organizations in its certificate, or os:reader in maintenance mode. Talos checks the key
+ * usage during the handshake; the simulator checks it on the call.
  */
 export function rolesOf(call: CallWithPeer, node: Node): readonly string[] {
   if (!node.isConfigured) return ['os:reader'];

@@ -1,7 +1,7 @@
 import type { DescMessage, DescService, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import type { status } from '@grpc/grpc-js';
 
-/** An answer that is a gRPC error. */
+/** A gRPC error that a handler returns to its caller. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
   readonly code: status;
@@ -12,17 +12,17 @@ export class Refusal extends Error {
   }
 }
 
-/** A call as a node sees it. */
+/** The context of one API call. */
 export interface TalosCall {
-  /** Of the caller's certificate. */
+  /** Roles from the client certificate. */
   readonly roles: readonly string[];
-  /** Aborted when the caller went away, or the node's API did. */
+  /** Aborted when the caller disconnects or the node's API stops. */
   readonly signal: AbortSignal;
-  /** Done once the reply is on its way: what the reply announces. */
+  /** Schedules an effect to run after the reply is sent. */
   afterReply(effect: () => void): void;
 }
 
-/** What a node answers, by the name of the method in lowerCamelCase; a method left out is UNIMPLEMENTED. */
+/** Handlers by lowerCamelCase method name. An omitted method returns UNIMPLEMENTED. */
 export type TalosHandlers<Service extends DescService> = {
   readonly [Name in keyof Service['method']]?: Service['method'][Name] extends {
     methodKind: infer Kind;

@@ -32,18 +32,18 @@ import { isOldMaintenance } from './talos-access.ts';
 
 const apidPort = 50_000;
 const grpcGoDefaultBytes = 4 * 2 ** 20;
-/** For the last replies to leave, such as the one that accepts a config. */
+/** Time for the last replies to be flushed, such as the one that accepts a config. */
 const graceMillis = 50;
 const apidMaxBytes = 32 * 2 ** 20;
 
 export interface TalosListener {
-  /** As a machine goes down: calls in flight break off. Resolves when the port is free. */
+  /** Stops the server and aborts calls in flight. Resolves when the port is free. */
   close(): Promise<void>;
-  /** New connections are shown this certificate, and judged by these authorities. */
+  /** Sets the server certificate and client CAs for new connections. */
   renew(identity: Identity, clientCa?: string): void;
 }
 
-/** The Talos API on one address: gRPC over TLS. With `clientCa` only holders of a certificate of that CA get in. */
+/** Serves the Talos API on one address, as gRPC over TLS. With `clientCa`, clients need a certificate from that CA. */
 export async function listenTalos(
   node: TalosNode,
   { address, identity, clientCa }: { address: string; identity: Identity; clientCa?: string },
@@ -53,8 +53,8 @@ export async function listenTalos(
     'grpc.max_send_message_length': apidMaxBytes,
   });
   addServices(server, node);
-  // grpc-js ends the sessions that it has, but knows nothing of a connection whose handshake is not complete, and would
-  // wait for it for ever; so the connections are taken here, where what is left of them can be cut.
+  // grpc-js closes its sessions on shutdown, but waits forever for a connection whose handshake is incomplete.
+  // Accepting the connections here allows destroying those.
   const injectorOf = ({ key, cert }: Identity, trusted = clientCa) =>
     server.createConnectionInjector(
       ServerCredentials.createSsl(
@@ -91,7 +91,7 @@ export async function listenTalos(
   };
 }
 
-/** What a Talos of this version serves in the mode that it is in. */
+/** Registers the services that this Talos version serves in its current mode. */
 function addServices(server: Server, node: TalosNode): void {
   const add = (service: Parameters<typeof grpcService>[0], handlersOf: unknown) =>
     server.addService(grpcService(service), serveNode(node, service, handlersOf as never));
@@ -110,7 +110,7 @@ function addServices(server: Server, node: TalosNode): void {
   add(MDService, arrayHandlers);
 }
 
-/** The API of a configured node; `undefined` while there is nobody who signs its certificate. */
+/** Serves the API of a configured node. Returns `undefined` while no control plane can sign its certificate. */
 export async function listenConfigured(node: TalosNode, config: NodeConfig): Promise<TalosListener | undefined> {
   const { fabric, clock, time } = node.host;
   const names = [node.hostname, node.address, '127.0.0.1', ...config.certSans];

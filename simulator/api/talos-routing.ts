@@ -3,21 +3,21 @@ import type { TalosNode } from '../node/talos-node.ts';
 import { apiAt } from './node-apis.ts';
 import { Refusal } from './talos-call.ts';
 
-/** Who is to answer a call. */
+/** The nodes that handle a call. */
 export type Route =
   | { readonly kind: 'one'; readonly target: Target }
   | { readonly kind: 'many'; readonly targets: readonly Target[] };
 
 export interface Target {
-  /** As the caller wrote it. */
+  /** The address or hostname that the caller sent. */
   readonly name: string;
-  /** `undefined`: nobody answers there. */
+  /** `undefined` if the target is unreachable. */
   readonly node: TalosNode | undefined;
-  /** Aborted when the API of that node goes away. */
+  /** Aborted when the target's API stops. */
   readonly gone: AbortSignal | undefined;
 }
 
-/** Only these can be asked for several nodes at once. */
+/** Services that support multi-node requests. */
 const oneToMany: ReadonlySet<string> = new Set([
   'machine.MachineService',
   'cluster.ClusterService',
@@ -27,8 +27,8 @@ const oneToMany: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * What apid makes of the metadata `node` and `nodes`. In maintenance mode nothing. Only control planes hold a client
- * certificate with which they can pass calls on.
+ * Routes a call by its `node` and `nodes` metadata, as apid does. Maintenance mode ignores both. Only control planes
+ * have the client certificate needed to proxy calls.
  */
 export function routeOf(node: TalosNode, service: string, metadata: Metadata): Route {
   const own: Target = { name: '', node, gone: undefined };
@@ -55,10 +55,10 @@ export function routeOf(node: TalosNode, service: string, metadata: Metadata): R
   return one.length === 1 && first !== undefined ? { kind: 'one', target: first } : { kind: 'many', targets };
 }
 
-/** Node's HTTP/2 joins the fields of one name by a comma and a space; a value with a comma alone is one bad name. */
+/** Node's HTTP/2 joins repeated headers with a comma and a space. A value with a bare comma stays one invalid name. */
 const fieldsOf = (metadata: Metadata, name: string) => metadata.get(name).flatMap((value) => String(value).split(', '));
 
-/** What a caller hears of a node that does not answer. */
+/** The error that apid returns for an unreachable target. */
 export const unreachable = (name: string): Refusal =>
   new Refusal(
     status.UNAVAILABLE,

@@ -3,10 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { BootEntries } from '../disk/boot-entries.ts';
 
 const csi = '\u001b[';
-/** In real time: programs carry the keys, which know of no other. */
+/** In real time, because keys arrive through external programs that do not use simulated time. */
 const countdownMillis = 5000;
 
-/** systemd-boot's menu on the serial console in the file `path`, drawn as the recorded one. What is chosen there is `picked` afterwards. */
+/**
+ * Draws the systemd-boot menu, as recorded, on the serial console file `path`. Stores the selection in `boot.picked`.
+ */
 export async function showBootMenu(boot: BootEntries, path: string, signal: AbortSignal): Promise<void> {
   const keys = () => (existsSync(`${path}.keys`) ? readFileSync(`${path}.keys`, 'utf8') : '');
   const entries = [...boot.files].toReversed();

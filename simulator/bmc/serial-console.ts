@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { bmcAddressOf, type MachineScenario, type RackScenario } from '../scenario.ts';
 
 /**
- * Takes what a machine writes on its serial console. Its management controller keeps that in a file of its address, which the `ipmitool`
- * beside this file shows; without a controller nobody reads it.
+ * Returns a writer for a machine's serial console. Output goes to a file named after the BMC address, which the
+ * `ipmitool` stand-in in this folder reads. Without a BMC it is discarded.
  */
 export function serialConsole({ bmc }: RackScenario, machine: MachineScenario): (line: string) => void {
   if (bmc === undefined) return () => undefined;

@@ -3,14 +3,14 @@ import { createServer } from 'node:https';
 import { json } from 'node:stream/consumers';
 import type { Identity } from '../sim-pki.ts';
 
-/** The machine behind a management controller. */
+/** The machine that a BMC controls. */
 export interface BmcMachine {
   readonly uuid: string;
   isOn(): boolean;
   on(): void;
-  /** Resolves when nothing runs on it any more. */
+  /** Resolves when the machine has stopped. */
   off(): Promise<void>;
-  /** Its next boot is from the network. */
+  /** Sets a one-time network boot override. */
   netbootOnce(): void;
 }
 
@@ -18,13 +18,13 @@ export interface BmcScenario {
   readonly port: number;
   readonly identity: Identity;
   readonly login: { readonly user: string; readonly password: string };
-  /** Folder of the serial consoles. */
+  /** Directory of the serial console files. */
   readonly consoles: string;
 }
 
 const systemPath = '/redfish/v1/Systems/1';
 
-/** Redfish of one board, as far as its power goes: a form that sushy-tools, the BMC of test/interop, answers in, too. */
+/** Serves the Redfish power and boot API of one machine, in the same format as sushy-tools, which test/interop uses. */
 export async function serveBmc(
   machine: BmcMachine,
   address: string,
@@ -58,7 +58,7 @@ export async function serveBmc(
   };
   const reset = (type: unknown) => {
     if (type === 'On') machine.on();
-    // It says yes at once, and is off when it is.
+    // The request is acknowledged at once; the power-off completes later.
     else void machine.off();
   };
   const change = ({ Boot, IndicatorLED }: { Boot?: Record<string, unknown>; IndicatorLED?: string }) => {

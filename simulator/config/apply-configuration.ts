@@ -14,16 +14,16 @@ import { type NodeConfig, readNodeConfig } from './node-config.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
 export interface Taken {
-  /** The mode that was used in the end. */
+  /** The apply mode that was actually used. */
   readonly mode: Mode;
   readonly details: string;
   readonly takeEffect: () => void;
 }
 
-/** What a node does with a config; throws a refusal. In maintenance mode it starts the installation. */
+/** Handles ApplyConfiguration or throws a `Refusal`. In maintenance mode the config starts the installation. */
 export function takeConfig(node: TalosNode, request: ApplyConfigurationRequest): Taken {
   const { mode } = request;
-  // Before 1.14 whatever is asked for ends a trial, be it refused or a dry run.
+  // Before 1.14, any request in another mode cancels a pending try-mode rollback, even if it is refused or a dry run.
   if (mode !== Mode.TRY && !isSince(node.version, 14)) endTrial(node);
   refuseMode(node, mode);
   if (node.stage === 'installing' || node.stage === 'rebooting' || node.isRebootDue) {
@@ -32,7 +32,7 @@ export function takeConfig(node: TalosNode, request: ApplyConfigurationRequest):
   const read = readNodeConfig(new TextDecoder().decode(request.data), node.version);
   if ('problems' in read) throw invalid(read.problems);
   const { config } = read;
-  // An installed node is never asked for its install disk again.
+  // The install disk is validated only on a node that is not installed yet.
   const wish = config.install?.disk;
   if (
     node.systemDisk?.install?.config === undefined &&
@@ -45,7 +45,7 @@ export function takeConfig(node: TalosNode, request: ApplyConfigurationRequest):
   return request.dryRun ? onlyTold(taken, node.config, config) : taken;
 }
 
-/** A dry run: what would be done, and what would be another config. */
+/** The result of a dry run: the action that would be taken and the config diff. */
 function onlyTold({ mode, details }: Taken, before: NodeConfig | undefined, { text }: NodeConfig): Taken {
   const diff = before === undefined ? '' : unifiedDiff(before.text, text);
   const summary = details === '' ? '' : `${details} (skipped in dry-run).\n`;
@@ -68,7 +68,7 @@ function takeInMaintenance(node: TalosNode, config: NodeConfig, mode: Mode): Tak
     mode: used,
     details: '',
     takeEffect: () => {
-      // From 1.13 on a trial installs all the same, and then goes back to what was before: no config.
+      // From 1.13 on, try mode still installs, then rolls back to the previous state: no config.
       node.isOnTrial = mode === Mode.TRY && !isOld;
       node.accept(config);
     },
@@ -83,11 +83,13 @@ const applied: Readonly<Record<Mode, string>> = {
   [Mode.TRY]: "The config is applied in 'try' mode",
 };
 
-/** The simulation changes nothing of what runs but the config that it shows; the rest comes with the next boot. */
+/**
+ * Without a reboot, only the config that the simulated node reports changes; the rest takes effect at the next boot.
+ */
 function takeWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyConfigurationRequest): Taken {
   const { mode } = request;
   const before = node.config;
-  // 1.14 never reboots by itself: what needs it waits for the next one.
+  // Talos 1.14 never reboots automatically: changes that need a reboot wait for the next one.
   const reason = before === undefined || isSince(node.version, 14) ? undefined : needsReboot(before.text, config.text);
   if (reason !== undefined && (mode === Mode.NO_REBOOT || mode === Mode.TRY)) {
     throw new Refusal(status.INVALID_ARGUMENT, `this config change can't be applied in immediate mode: ${reason}`);
@@ -117,7 +119,10 @@ function takeWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyCon
   };
 }
 
-/** Talos goes back by itself, to what is in use now; since 1.14.3 to what was before an earlier trial that still runs. */
+/**
+ * Schedules the try-mode rollback to the current config. Since 1.14.3, a repeated try rolls back to the config from
+ * before the first.
+ */
 function beginTrial(node: TalosNode, span: number): void {
   const earlier = isSince(node.version, 14, 3) ? node.trial?.before : undefined;
   const before = earlier ?? node.config;

@@ -11,12 +11,12 @@ describe('needsReboot', () => {
     ['a: "1"', 'a: "2"', undefined],
     ['token: a', 'token: b', undefined],
     ['features: {', 'features: {kubePrism: {enabled: true}, ', undefined],
-  ])('with %s instead of %s: %s', (old, now, reason) => {
+  ])('changing %s to %s needs a reboot for: %s', (old, now, reason) => {
     expect(before).toContain(old);
     expect(needsReboot(before, before.replace(old, now))).toBe(reason);
   });
 
-  it('takes every other document up at once', () => {
+  it('applies other documents without a reboot', () => {
     expect(
       needsReboot(before, `${before}---\napiVersion: v1alpha1\nkind: HostnameConfig\nhostname: x\n`),
     ).toBeUndefined();

@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { parseAllDocuments } from 'yaml';
 
-/** What Talos up to 1.13 takes up at once of the `machine` section; `cluster` and every other document it does too. */
+/**
+ * Keys of the `machine` section that Talos up to 1.13 applies without a reboot, like `cluster` and all other documents.
+ */
 const immediate: ReadonlySet<string> = new Set(
   `ca acceptedCAs time certSANs install network sysfs sysctls logging controlPlane kubelet kernel registries pods
   seccompProfiles nodeLabels nodeAnnotations nodeTaints`.split(/\s+/),
@@ -10,7 +12,7 @@ const immediateFeatures: ReadonlySet<string> = new Set(
   'kubernetesTalosAPIAccess kubePrism hostDNS imageCache nodeAddressSortAlgorithm'.split(' '),
 );
 
-/** Which part of a new config cannot be taken up while the node runs; `undefined` when all of it can. */
+/** The path of a change that requires a reboot, or `undefined` if there is none. */
 export function needsReboot(before: string, after: string): string | undefined {
   const [old, now] = [machineOf(before), machineOf(after)];
   const changed = (one: Section, other: Section, known: ReadonlySet<string>) =>

@@ -4,11 +4,11 @@ import { knownKinds, mainDocument } from './node-config-shape.ts';
 
 export interface ConfigDocuments {
   readonly main: z.output<typeof mainDocument>;
-  /** Those with a kind. */
+  /** The documents that have a `kind`. */
   readonly others: readonly Record<string, unknown>[];
 }
 
-/** The documents of a machine config, or why Talos of this minor (`v1.13`) would not load them. */
+/** Parses a machine config into documents, or returns why this Talos minor (`v1.13`) would reject it. */
 export function readDocuments(text: string, minor: string): ConfigDocuments | { readonly problems: readonly string[] } {
   const problems: string[] = [];
   const others: Record<string, unknown>[] = [];

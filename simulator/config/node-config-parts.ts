@@ -21,7 +21,7 @@ const addressed = z.looseObject({
   addresses: z.array(z.looseObject({ address: z.string() })).catch([]),
 });
 
-/** Addresses of links; what a bond or a VLAN has is found at the links below it. */
+/** Static addresses by link. Those of a bond, bridge or VLAN are attributed to the underlying links. */
 export function linkAddresses(others: Others): readonly LinkAddress[] {
   return others
     .filter(({ kind }) => ['LinkConfig', 'BondConfig', 'BridgeConfig', 'VLANConfig'].includes(String(kind)))
@@ -32,13 +32,13 @@ export function linkAddresses(others: Others): readonly LinkAddress[] {
     });
 }
 
-/** The same of the main document, which is all that 1.11 has. */
+/** Static addresses from the v1alpha1 document, their only source in Talos 1.11. */
 export const legacyAddresses = ({ machine }: Main): readonly LinkAddress[] =>
   (machine.network?.interfaces ?? []).flatMap(({ interface: link, addresses = [] }) =>
     addresses.map((cidr) => ({ link: link ?? '', cidr })),
   );
 
-/** A route to everywhere: one without a destination, or with an old name of it. */
+/** Whether any link has a default route: one without a destination, or for 0.0.0.0/0. */
 export function hasDefaultRoute({ machine }: Main, others: Others): boolean {
   const routed = z.looseObject({ routes: z.array(z.looseObject({ destination: text, network: text })).catch([]) });
   const links = [...others, ...(machine.network?.interfaces ?? [])];
@@ -49,7 +49,7 @@ export function hasDefaultRoute({ machine }: Main, others: Others): boolean {
   );
 }
 
-/** What is installed where; `undefined` when the machine is to wait for somebody to do it, as 1.14 may. */
+/** The installer image and target disk. `undefined` if the machine waits for an explicit install, which 1.14 allows. */
 export function readInstall(
   { machine }: Main,
   others: Others,
@@ -75,10 +75,10 @@ const unattendedShape = z.looseObject({
 
 const imaged = z.looseObject({ image: text });
 const flag = z.boolean().optional().catch(undefined);
-/** `disabled` in the main document, `enabled` in the one of its own. */
+/** The v1alpha1 document uses `disabled`; KubeProxyConfig uses `enabled`. */
 const proxied = z.looseObject({ image: text, disabled: flag, enabled: flag });
 
-/** Kubernetes, from the main document or from those that 1.14 has for it. */
+/** Kubernetes settings, from the v1alpha1 document or the dedicated documents of Talos 1.14. */
 export function kubernetesOf({ machine, cluster }: Main, others: Others) {
   const ofKind = <Shape extends z.ZodType>(kind: string, shape: Shape) => {
     const found = others.find((document) => document['kind'] === kind);

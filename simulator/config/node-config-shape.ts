@@ -9,7 +9,7 @@ const anything = z.unknown().optional();
 const pair = z.looseObject({ crt: z.string().optional(), key: z.string().optional() });
 const strings = z.array(z.string()).optional();
 
-/** The main document of Talos 1.11 to 1.15, with the keys that are deprecated and still accepted. */
+/** The v1alpha1 document of Talos 1.11 to 1.15, including deprecated keys that are still accepted. */
 export const mainDocument = z.strictObject({
   version: z.literal('v1alpha1'),
   debug: z.boolean().optional(),

@@ -38,7 +38,7 @@ const problemsOf = (...documents: object[]) => {
 };
 
 describe('readNodeConfig', () => {
-  it.each(talosContracts)('reads what we make for Talos %s', (contract) => {
+  it.each(talosContracts)('reads the config that Rackwright renders for Talos %s', (contract) => {
     const release = `${contract}.0`;
     const understood = (role: 'controlplane' | 'worker') =>
       readNodeConfig(renderMachineConfig(exampleRequest(role, exampleSpec({ talos: release }))), release);
@@ -46,7 +46,7 @@ describe('readNodeConfig', () => {
     expect(understood('worker')).toMatchObject({ config: { type: 'worker', cluster: { etcdCa: undefined } } });
   });
 
-  it('understands the documents together', () => {
+  it('combines the settings of all documents', () => {
     const result = read(main, hostname, link, vip);
     expect(result).toMatchObject({
       config: {
@@ -68,20 +68,20 @@ describe('readNodeConfig', () => {
   };
   const { machine, cluster } = main;
 
-  it('takes a worker without any authority’s key', () => {
+  it('accepts a worker without CA keys', () => {
     expect(problemsOf(worker)).toBe('accepted');
   });
 
   it.each<[string, string, object[]]>([
     ['an unknown key', 'Unrecognized', [{ ...main, machine: { ...machine, instal: {} } }]],
     ['an unknown document', 'not registered', [main, { ...hostname, kind: 'HostConfig' }]],
-    ['a document twice', 'duplicate', [main, hostname, hostname]],
-    ['no main document', 'missing', [hostname]],
+    ['a duplicate document', 'duplicate', [main, hostname, hostname]],
+    ['a missing v1alpha1 document', 'missing', [hostname]],
     ['no install disk', 'disk is required', [{ ...main, machine: { ...machine, install: {} } }]],
-    ['a control plane without its key', 'required', [{ ...main, machine: { ...machine, ca: { crt: pair.crt } } }]],
-    ['a worker with the authority’s key', 'not allowed', [{ ...worker, machine: { ...worker.machine, ca: pair } }]],
+    ['a control plane without the CA key', 'required', [{ ...main, machine: { ...machine, ca: { crt: pair.crt } } }]],
+    ['a worker with the CA key', 'not allowed', [{ ...worker, machine: { ...worker.machine, ca: pair } }]],
     ['a worker with a VIP', 'not allowed', [worker, vip]],
-    ['a name that is also automatic', 'exclude', [main, { ...hostname, auto: 'stable' }]],
+    ['a hostname that is both static and automatic', 'exclude', [main, { ...hostname, auto: 'stable' }]],
     [
       'a plain-http endpoint',
       'endpoint',
@@ -97,7 +97,7 @@ describe('readNodeConfig', () => {
     expect(problemsOf(...documents)).toContain(problem);
   });
 
-  it('refuses what is no YAML', () => {
+  it('rejects invalid YAML', () => {
     expect(readNodeConfig('a: [', 'v1.13.9')).toHaveProperty('problems');
   });
 });

@@ -3,31 +3,31 @@ import { talosMinor } from '../node/talos-release.ts';
 import { readDocuments } from './node-config-documents.ts';
 import { hasDefaultRoute, kubernetesOf, legacyAddresses, linkAddresses, readInstall } from './node-config-parts.ts';
 
-/** What a simulated node understands of its machine config. */
+/** The parts of a machine config that a simulated node uses. */
 export interface NodeConfig {
   readonly text: string;
   readonly type: 'controlplane' | 'worker';
   readonly token: string;
   readonly machineCa: CaPair;
-  /** That one, and those that are accepted beside it. */
+  /** The machine CA and the additional accepted CAs. */
   readonly trusted: readonly string[];
   readonly certSans: readonly string[];
-  /** `undefined`: the node makes a name up from its hardware, as `auto: stable` does. */
+  /** `undefined`: the node derives a name from its hardware, as with `auto: stable`. */
   readonly hostname: string | undefined;
-  /** `undefined`: it does not install by itself (1.14). */
+  /** `undefined`: the node does not install automatically (1.14). */
   readonly install: { readonly image: string | undefined; readonly disk: DiskWish } | undefined;
   readonly addresses: readonly { readonly link: string; readonly cidr: string }[];
   readonly vip: string | undefined;
-  /** Links that it takes down. */
+  /** Links configured as down. */
   readonly linksDown: readonly string[];
-  /** It has a default route or a probe, one of which Talos wants before it calls itself ready. */
+  /** The node has a default route or a probe. Talos needs one of them to report ready. */
   readonly isConnected: boolean;
   readonly cluster: ClusterConfig;
-  /** Of its kubelet. */
+  /** The kubelet's version. */
   readonly kubernetesVersion: string;
   /** Images of the static pods of a control plane, by name. */
   readonly staticPods: Readonly<Record<StaticPodName, string>>;
-  /** Absent when Talos brings no kube-proxy. */
+  /** `undefined` when Talos does not deploy kube-proxy. */
   readonly proxyImage: string | undefined;
 }
 
@@ -41,9 +41,9 @@ export interface ClusterConfig {
   readonly trusted: readonly string[];
   /** Control planes only. */
   readonly etcdCa: CaPair | undefined;
-  /** Nodes tell each other their addresses without Kubernetes. */
+  /** Cluster discovery is enabled, so nodes learn each other's addresses without Kubernetes. */
   readonly isDiscovered: boolean;
-  /** Etcd listens on every address of its machine, and so on the shared one. */
+  /** etcd listens on all addresses of the node, including the VIP. */
   readonly isEtcdOnVip: boolean;
   readonly apiServerCertSans: readonly string[];
   readonly cni: string;
@@ -57,7 +57,10 @@ interface CaPair {
   readonly key: string | undefined;
 }
 
-/** The Kubernetes minors of each Talos minor, as Talos checks the image tags at apply (its compatibility tables). */
+/**
+ * Supported Kubernetes minors per Talos minor, from the Talos compatibility tables. Talos checks image tags against
+ * them on apply.
+ */
 const kubernetesMinors: Readonly<Record<string, readonly [number, number]>> = {
   'v1.11': [29, 34],
   'v1.12': [30, 35],
@@ -67,8 +70,9 @@ const kubernetesMinors: Readonly<Record<string, readonly [number, number]>> = {
 };
 
 /**
- * Reads a multi-document machine config as a node of this Talos version does, in metal mode. Not a second Talos: it
- * checks what an install depends on, and the unknown keys of the two upper levels; test/peers asks Talos' own loader.
+ * Parses a multi-document machine config as this Talos version does in metal mode. Validation is partial: it covers
+ * what an install depends on and unknown keys in the top two levels. test/peers validates configs with the real Talos
+ * loader.
  */
 export function readNodeConfig(
   text: string,

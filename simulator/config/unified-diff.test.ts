@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { unifiedDiff } from './unified-diff.ts';
 
-it('shows what a dry run of Talos shows of a config that got three lines', () => {
+it('matches the Talos dry-run diff for three added lines', () => {
   const before = [
     'a',
     'kind: TimeSyncConfig',

@@ -1,7 +1,7 @@
-/** Lines around a change that are shown, too. */
+/** Number of context lines around a change. */
 const context = 3;
 
-/** Both texts as one hunk of a unified diff, from the first line that differs to the last; empty when they are equal. */
+/** A unified diff with one hunk, from the first differing line to the last. Empty if the texts are equal. */
 export function unifiedDiff(before: string, after: string): string {
   const [old, now] = [before, after].map((text) => text.replace(/\n$/, '').split('\n')) as [string[], string[]];
   if (before === after) return '';

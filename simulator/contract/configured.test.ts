@@ -25,7 +25,7 @@ function ask({ call, with: wish = {}, of = '' }: RecordedCall): Promise<unknown>
   return client[call as 'lifecycleInstall'](wish as Parameters<TalosClient['lifecycleInstall']>[0]);
 }
 
-it('a control plane that runs answers calls as in configured', async () => {
+it('a running control plane matches the "configured" recording', async () => {
   lone.disks[1]?.erase();
   await client.bootstrap();
   while (lone.node.services.get('etcd')?.healthy !== true) await lone.node.host.clock.sleep(millis(100));
@@ -34,11 +34,11 @@ it('a control plane that runs answers calls as in configured', async () => {
   }
 });
 
-it('a dry run says what it would do and change, in the words of dry-run', async () => {
+it('a dry run matches the "dry-run" recording', async () => {
   const text = await readFile(new URL('../../test/recorded/talos/calls/dry-run.yaml', import.meta.url), 'utf8');
   const config = lone.config.replace(/^bootTimeout: .*$/m, '$&\nntp:\n    servers:\n        - 10.99.0.1');
   const told = await client.applyConfiguration({ config, mode: 'AUTO', dryRun: true });
-  // The configs are not of the same length.
+  // The configs differ in length.
   const details = told.details.replace(/^@@ -\d+,6 \+\d+,9 @@$/m, '@@ -119,6 +119,9 @@');
   expect({ ...told, details }).toEqual(parse(text));
   expect(lone.node.config?.text).toBe(lone.config);

@@ -5,12 +5,12 @@ import { connectTalos, type TalosClient } from '../../talos/index.ts';
 import { etcdOnVip, type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
 import { outcomeNow, outcomeOf, type RecordedCall, recordedCalls } from './recorded-calls.ts';
 
-/** No Kubernetes answers at the endpoint of the config. */
+/** The config's Kubernetes endpoint is unreachable. */
 const withoutKubernetes = (config: string) => config.replaceAll(/(https:\/\/127\.\d+\.)2\.1:6443/g, '$19.9:6443');
 const notOnVip = (config: string) =>
   etcdOnVip(config).replace(/^( {2}etcd:\n)/m, '$1    advertisedSubnets:\n      - 127.0.0.0/8\n');
 
-describe('etcd of the simulated node, beside what a real one answered', () => {
+describe('simulated etcd compared with recordings of a real node', () => {
   const open: { close(): unknown }[] = [];
   afterEach(async () => {
     for (const one of open.splice(0)) await one.close();
@@ -26,7 +26,7 @@ describe('etcd of the simulated node, beside what a real one answered', () => {
   };
   const clusterOf = ({ node }: LoneNode) => node.host.fabric.etcd.clusters[0]!;
 
-  /** A hang is told from an answer by the deadline, for which the slowest answer of the simulation has time enough. */
+  /** A call counts as hanging when it misses this deadline, which the slowest simulated response meets. */
   const ask = (client: TalosClient, { call, with: wish, fault }: RecordedCall, memberId: bigint): Promise<unknown> => {
     const options = { ...wish, ...(fault === 'talos/unreachable' ? { deadline: millis(400) } : {}) };
     if (call === 'etcdRemoveMember') return client.etcdRemoveMember(memberId, options);
@@ -39,14 +39,14 @@ describe('etcd of the simulated node, beside what a real one answered', () => {
   it.each([
     { recording: 'etcd-deaf-on-vip', patch: notOnVip },
     { recording: 'etcd-on-vip', patch: etcdOnVip },
-  ])('answers as in $recording', async ({ recording, patch }) => {
+  ])('matches the $recording recording', async ({ recording, patch }) => {
     const { client } = await start((config) => withoutKubernetes(patch(config)));
     for (const row of await recordedCalls(recording)) {
       expect([row.call, await outcomeNow(ask(client, row, 1n), row)]).toEqual([row.call, outcomeOf(row)]);
     }
   });
 
-  it('joins as in etcd-joins, under a new id, when it is booted after it has left', async () => {
+  it('rejoins with a new ID after leaving and rebooting, as in etcd-joins', async () => {
     const { lone, client } = await start(etcdOnVip);
     const cluster = clusterOf(lone);
     const before = lone.node.etcdMemberId;
@@ -67,7 +67,7 @@ describe('etcd of the simulated node, beside what a real one answered', () => {
     expect(lone.node.etcdMemberId).not.toBe(before);
   });
 
-  it('answers as in etcd-quorum-lost', async () => {
+  it('matches the etcd-quorum-lost recording', async () => {
     const { lone, client } = await start((config) => withoutKubernetes(etcdOnVip(config)));
     const paused = clusterOf(lone).add('cp-2', '127.106.2.12', false);
     const rows = await recordedCalls('etcd-quorum-lost');

@@ -8,7 +8,7 @@ import { type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
 import { MessageQueue } from '../network/message-queue.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 
-/** `sequence boot START`, as the recordings have it; nothing for events of other kinds. */
+/** Formats an event as the recordings do (`sequence boot START`), skipping other event types. */
 function lineOf(event: Event): string[] {
   const told = decodeEvent(event, { at: 'the lab', call: 'Events' });
   if (told?.type === 'sequence') return [`sequence ${told.sequence} ${told.action}`];
@@ -23,7 +23,7 @@ async function told({ events }: TalosNode): Promise<string[]> {
   return (await Array.fromAsync(queue)).flatMap(lineOf);
 }
 
-/** The tasks of a phase run at the same time: in which order they begin and end says nothing. */
+/** The tasks of a phase run concurrently, so their order is not significant. */
 function inOrder(lines: readonly string[]): string[] {
   const phases: string[][] = [[]];
   for (const line of lines) {
@@ -40,11 +40,11 @@ const recorded = async (...names: readonly string[]) => {
   return inOrder((await Promise.all(texts)).flatMap((text) => text.trim().split('\n')));
 };
 
-describe('events of the simulated node, beside those of a real one', () => {
+describe('simulated events compared with recordings of a real node', () => {
   let lone: LoneNode;
   afterEach(() => lone.close());
 
-  it('come in the recorded order when it installs', async () => {
+  it('follow the recorded order during an install', async () => {
     lone = await startLoneNode({ net: 108, talosVersion: 'v1.13.9', isInstalled: false });
     const { node } = lone;
     const next = lone.nextBoot();
@@ -55,7 +55,7 @@ describe('events of the simulated node, beside those of a real one', () => {
     expect(inOrder(await told(node))).toEqual(await recorded('install'));
   });
 
-  it('come in the recorded order when it boots from its disk and is rebooted', async () => {
+  it('follow the recorded order during a boot from disk and a reboot', async () => {
     lone = await startLoneNode({ net: 108, talosVersion: 'v1.13.9', isInstalled: true });
     const { node } = lone;
     const client = connectTalos({ address: lone.address, keys: lone.keys });

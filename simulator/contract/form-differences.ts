@@ -1,4 +1,4 @@
-/** Where values are and of what kind, such as `status.ready` → `boolean`; items of lists are at `list[]`. */
+/** Lists the path and type of each value, such as `status.ready` → `boolean`. List items are at `list[]`. */
 function placesOf(value: unknown, path = ''): [string, string][] {
   if (Array.isArray(value)) return [[path, 'list'], ...value.flatMap((one) => placesOf(one, `${path}[]`))];
   if (typeof value !== 'object' || value === null) return [[path, typeof value]];
@@ -7,8 +7,8 @@ function placesOf(value: unknown, path = ''): [string, string][] {
 }
 
 /**
- * How the form of what is simulated differs from what was recorded. What each recorded one has, each simulated one needs; none
- * has what no recorded one has. Items of lists may have less.
+ * Lists the differences in shape between simulated and recorded values. A field present in every recorded value is
+ * required, except in list items. A field present in none is not allowed.
  */
 export function formDifferences(recorded: readonly unknown[], simulated: readonly unknown[]): string[] {
   const real = recorded.map((one) => new Map(placesOf(one)));

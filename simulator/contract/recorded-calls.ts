@@ -3,21 +3,21 @@ import { parse } from 'yaml';
 import { Fault } from '../../core/fault.ts';
 import { shapeOf } from './shape-of.ts';
 
-/** A call of our client to a real Talos, and what came of it. */
+/** A recorded call of the Rackwright client to a real Talos node, with its result. */
 export interface RecordedCall {
   readonly call: string;
   readonly with?: object;
-  /** Whom it is about. */
+  /** The member or node that the call refers to. */
   readonly of?: string;
   readonly answer?: unknown;
-  /** Length of what was streamed. */
+  /** Length of the streamed response. */
   readonly bytes?: number;
-  /** Code of the fault, and what the machine said. */
+  /** The fault code; `says` is the node's error message. */
   readonly fault?: string;
   readonly says?: string;
 }
 
-/** The calls of one file below `test/recorded/talos/calls`. Numbers that end in `n` are big integers. */
+/** Loads one file from `test/recorded/talos/calls`. Numbers with an `n` suffix become bigints. */
 export async function recordedCalls(name: string): Promise<readonly RecordedCall[]> {
   const text = await readFile(new URL(`../../test/recorded/talos/calls/${name}.yaml`, import.meta.url), 'utf8');
   return parse(text, (_, value: unknown) =>
@@ -25,13 +25,13 @@ export async function recordedCalls(name: string): Promise<readonly RecordedCall
   ) as readonly RecordedCall[];
 }
 
-/** What is compared: the form of an answer; of a fault its code and its words, in which long numbers are somebody's ID. */
+/** The comparable part of a recorded call: the shape of its response, or its fault code and message with IDs masked. */
 export const outcomeOf = ({ answer, bytes, fault, says = '' }: RecordedCall): object =>
   fault === undefined
     ? { answer: bytes === undefined ? shapeOf(answer) : bytes }
     : { fault, says: says.replaceAll(/\d{6,}/g, 'ID') };
 
-/** The same of a call that was made now. `says` is what of the fault's text has to be there. */
+/** The same for a live call. The fault message only has to contain the recorded `says`. */
 export async function outcomeNow(asked: Promise<unknown>, { says = '' }: RecordedCall): Promise<object> {
   try {
     return { answer: typeof (await asked) === 'number' ? await asked : shapeOf(await asked) };

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 const root = new URL('../..', import.meta.url).pathname;
 const recordings = join(root, 'test/recorded');
-/** Where tests and what they share may read them. */
+/** Folders whose tests and fixtures may use the recordings. */
 const readers = ['simulator', 'test/recorded', 'rack', 'talos', 'installer', 'agent', 'node-agent'];
 
 const filesIn = async (directory: string) =>
@@ -12,7 +12,7 @@ const filesIn = async (directory: string) =>
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name));
 
-it('leaves no recording that nothing reads', async () => {
+it('has no unused recording', async () => {
   const sources = (await Promise.all(readers.map((room) => filesIn(join(root, room)))))
     .flat()
     .filter((path) => path.endsWith('.ts') && !path.includes('/gen/'));

@@ -5,12 +5,12 @@ import { type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
 import { formDifferences } from './form-differences.ts';
 
 interface Recording {
-  /** Types of which there was nothing. */
+  /** Types for which the recorded node had no resources. */
   readonly empty: readonly string[];
   readonly resources: readonly { readonly namespace: string; readonly type: string; readonly spec: unknown }[];
 }
 
-/** Types of which the simulated node has none: nothing in this project asks for them. */
+/** Types that are not simulated because Rackwright never reads them. */
 const notSimulated: ReadonlySet<string> = new Set([
   'KernelParamStatuses.runtime.talos.dev',
   'MaintenanceServiceConfigs.runtime.talos.dev',
@@ -23,11 +23,11 @@ const notSimulated: ReadonlySet<string> = new Set([
   'UniqueMachineTokens.runtime.talos.dev',
 ]);
 
-/** What a server has, and the recorded virtual machine has not. */
+/** Accepted differences between a simulated server and the recorded virtual machine. */
 const accepted: Readonly<Record<string, readonly string[]>> = {
-  // Two of its four slots are empty, and the others know more of what is in them.
+  // Two of the four slots are empty, and the populated ones report more fields.
   'MemoryModules.hardware.talos.dev': ['manufacturer is missing', 'productName is made up', 'speed is made up'],
-  // Left out where it is false; the virtual machine was not started from a UKI.
+  // Omitted when false; the virtual machine did not boot from a UKI.
   'SecurityStates.talos.dev': ['bootedWithUKI is made up'],
 };
 
@@ -36,14 +36,14 @@ const recorded = async (name: string) => {
   return parse(text) as Recording;
 };
 
-describe('resources of the simulated node, beside those of a real one', () => {
+describe('simulated resources compared with recordings of a real node', () => {
   let lone: LoneNode | undefined;
   afterEach(() => lone?.close());
 
   it.each([
     { name: 'maintenance', isInstalled: false },
     { name: 'control-plane', isInstalled: true },
-  ])('have the form of those in $name', async ({ name, isInstalled }) => {
+  ])('have the shape of those in $name', async ({ name, isInstalled }) => {
     lone = await startLoneNode({ net: 107, talosVersion: 'v1.13.9', isInstalled });
     const { resources } = lone.node;
     const { empty, resources: real } = await recorded(name);
@@ -51,7 +51,7 @@ describe('resources of the simulated node, beside those of a real one', () => {
     const differences = [...found].flatMap(([key, of]) => {
       const [namespace = '', type = ''] = key.split(' ');
       const simulated = resources.list(namespace, type).map(({ spec }) => parse(spec?.yamlSpec ?? '') as unknown);
-      if (simulated.length === 0) return notSimulated.has(type) ? [] : [`${type}: there is none`];
+      if (simulated.length === 0) return notSimulated.has(type) ? [] : [`${type}: not served by the simulator`];
       const forms = formDifferences(
         of.map(({ spec }) => spec),
         simulated,
@@ -61,6 +61,6 @@ describe('resources of the simulated node, beside those of a real one', () => {
     const tooMuch = empty.filter((type) =>
       ['runtime', 'network', 'hardware'].some((namespace) => resources.list(namespace, type).length > 0),
     );
-    expect([...differences, ...tooMuch.map((type) => `${type}: a real one has none`)]).toEqual([]);
+    expect([...differences, ...tooMuch.map((type) => `${type}: absent on the real node`)]).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** What kind of value stands where, without the values: objects by key, of a list the kinds of its items. */
+/** Replaces each value by its type. Objects keep their keys; lists keep their distinct item shapes. */
 export function shapeOf(value: unknown): unknown {
   if (Array.isArray(value))
     return [...new Map(value.map((one) => [JSON.stringify(shapeOf(one)), shapeOf(one)])).values()];

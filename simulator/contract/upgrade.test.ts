@@ -35,7 +35,7 @@ afterEach(async () => {
   await lone.close();
 });
 
-it('has lost the system to go back to when META is written between an upgrade and its reboot, as a real one', async () => {
+it('loses the fallback entry when META is written between an upgrade and its reboot, as a real node does', async () => {
   lone = await startLoneNode({ net: 109, talosVersion: 'v1.13.8', isInstalled: true });
   client = connectTalos({ address: lone.address, keys: lone.keys });
   await client.bootstrap();
@@ -54,13 +54,13 @@ it('has lost the system to go back to when META is written between an upgrade an
   await client.metaWrite({ key: 12, value: 'x' });
   const recording = new URL('../../test/recorded/talos/calls/meta-write-before-reboot.yaml', import.meta.url);
   expect(onDisk()).toEqual(parse(await readFile(recording, 'utf8')));
-  // Who goes on with the upgrade still knows that the new system waits for its boot.
+  // A resumed upgrade still detects that the new version is waiting for a reboot.
   const entries = await readBootEntries(client);
   expect([isOtherNext(entries), entries.fallback]).toEqual([true, undefined]);
 });
 
-it('keeps the boot slots of a simulated node as a real one does, through upgrade, rollback and a system that hangs', async () => {
-  // Slow enough to be seen while it is not ready.
+it('matches the boot entries of a real node through an upgrade, a rollback and a hung boot', async () => {
+  // Slow enough to observe the node before it is ready.
   lone = await startLoneNode({ net: 109, talosVersion: 'v1.13.8', isInstalled: true, speed: 20 });
   client = connectTalos({ address: lone.address, keys: lone.keys });
   const ready = async () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { BootEntries } from './boot-entries.ts';
 
-describe('the boot entries of a disk', () => {
-  it('are two after an upgrade, and a rollback starts the other one', () => {
+describe('boot entries', () => {
+  it('number two after an upgrade, and a rollback selects the previous one', () => {
     const entries = new BootEntries('v1.13.8');
     expect(entries.rollBack()).toBe(false);
     expect(entries.upgrade('v1.13.9')).toMatchObject({ added: 'Talos-v1.13.9.efi', fallback: 'Talos-v1.13.8.efi' });
@@ -11,7 +11,7 @@ describe('the boot entries of a disk', () => {
     expect(entries.next).toBe('Talos-v1.13.8.efi');
   });
 
-  it('lose the system that runs when an upgrade comes while the default is another one', () => {
+  it('lose the running entry in an upgrade when another entry is the default', () => {
     const entries = new BootEntries('v1.13.8');
     entries.upgrade('v1.13.6');
     entries.picked = 'Talos-v1.13.8.efi';
@@ -24,7 +24,7 @@ describe('the boot entries of a disk', () => {
     expect([...entries.files.keys()]).toEqual(['Talos-v1.13.6.efi', 'Talos-v1.13.7.efi']);
   });
 
-  it('keep two systems of one version apart', () => {
+  it('distinguish two images of the same version', () => {
     const entries = new BootEntries('v1.13.9');
     expect(entries.upgrade('v1.13.9')).toMatchObject({ added: 'Talos-v1.13.9~1.efi', fallback: 'Talos-v1.13.9.efi' });
   });

@@ -1,4 +1,4 @@
-/** Name of the file of a system on the EFI partition, which is also the name of its boot entry. */
+/** File name of a UKI on the EFI partition, which is also its boot entry ID. */
 const fileOf = (version: string, nth = 0) => `Talos-${version}${nth === 0 ? '' : `~${nth}`}.efi`;
 
 /** What an upgrade did to the boot entries. */
@@ -6,32 +6,32 @@ export interface EntryChange {
   readonly before: readonly string[];
   readonly removed: readonly string[];
   readonly added: string;
-  /** The one to fall back to, if the new one is another. */
+  /** The entry to fall back to if the new one fails. */
   readonly fallback: string | undefined;
 }
 
 /**
- * The systems on a disk as systemd-boot has them: files on the EFI partition, and EFI variables. Up to Talos 1.13 an
- * upgrade keeps the default entry, not the one that runs: where the two differ it deletes the system that is running.
+ * The systemd-boot entries of a disk: UKIs on the EFI partition and EFI variables. Up to Talos 1.13 an upgrade keeps
+ * the default entry rather than the running one, so it deletes the running UKI when the two differ.
  */
 export class BootEntries {
   /** Talos version by file. */
   readonly files = new Map<string, string>();
-  /** Of the Image Factory whose installer wrote it, by file; none for a plain one. */
+  /** Image Factory schematic by file; `undefined` for the plain installer. */
   readonly #schematics = new Map<string, string | undefined>();
-  /** Every system that an upgrade has written here. */
+  /** Every version that an upgrade has written to this disk. */
   readonly written: string[] = [];
-  /** Is told at the moment at which the next one is written, before whoever asked for it. */
+  /** Called when an upgrade writes an entry, before the API client is notified. */
   onWritten: () => void = () => undefined;
-  /** Those that never come up, whoever starts them. */
+  /** Entries that never finish booting. */
   readonly broken = new Set<string>();
-  /** LoaderEntryDefault: what starts next. */
+  /** LoaderEntryDefault: the entry that boots next. */
   next: string;
-  /** LoaderEntrySelected: what systemd-boot started last, in lower case; a kexec does not ask it. */
+  /** LoaderEntrySelected: the entry that systemd-boot last started, in lower case. A kexec does not update it. */
   selected: string | undefined;
-  /** What somebody at the console is going to choose in the menu, once. */
+  /** A one-time selection in the boot menu. */
   picked: string | undefined;
-  /** What runs, or ran last. */
+  /** The entry that is running, or ran last. */
   running: string;
 
   constructor(version: string, schematic?: string) {
@@ -41,7 +41,7 @@ export class BootEntries {
     this.#schematics.set(this.next, schematic);
   }
 
-  /** Of what runs. */
+  /** Schematic of the running entry. */
   get schematic(): string | undefined {
     return this.#schematics.get(this.running);
   }
@@ -62,14 +62,14 @@ export class BootEntries {
     return { before, removed, added, fallback };
   }
 
-  /** Makes the other entry the default; a second time goes forth again. False when there is none. */
+  /** Makes the other entry the default, so a second call undoes the first. Returns false if there is no other entry. */
   rollBack(): boolean {
     const other = [...this.files.keys()].find((file) => file !== this.next);
     this.next = other ?? this.next;
     return other !== undefined;
   }
 
-  /** What firmware starts from this disk, by way of the menu. */
+  /** Returns the entry that systemd-boot starts: the menu selection or the default. */
   select(): string {
     const file = this.picked ?? this.next;
     this.picked = undefined;

@@ -34,16 +34,16 @@ describe('the install disk', () => {
     expect(find({ diskSelector: { type: 'hdd' } })).toBe('sda');
   });
 
-  it('is the first that fits, never a loop device, and the selector beats the path', () => {
+  it('is the first match and never a loop device, and the selector overrides the path', () => {
     expect(find({ diskSelector: { serial: 'A*' }, disk: '/dev/sda' })).toBe('nvme0n1');
   });
 
-  it('is nothing when all terms together fit no disk', () => {
+  it('is undefined when no disk matches all terms', () => {
     expect(find({ diskSelector: { serial: 'A1', type: 'hdd' } })).toBeUndefined();
     expect(find({ disk: '/dev/sdz' })).toBeUndefined();
   });
 
-  it('must be asked for in words that Talos knows', () => {
+  it('rejects selector terms that Talos does not support', () => {
     expect(find({})).toContain('required');
     expect(find({ diskSelector: { name: 'sda' } })).toContain('not supported');
     expect(find({ diskSelector: { size: 'big' } })).toContain('bad size');

@@ -1,17 +1,17 @@
 import { evaluate } from '@marcbachmann/cel-js';
 import type { DiskScenario } from '../scenario.ts';
 
-/** Which disk a machine config asks for: `diskSelector` when it has one, else `disk`. */
+/** The install disk in a machine config. `diskSelector` takes precedence over `disk`. */
 export type DiskWish =
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'selector'; readonly terms: Readonly<Record<string, string>> }
-  /** CEL over `disk`, as 1.14 has it. */
+  /** A CEL expression over `disk` (Talos 1.14). */
   | { readonly kind: 'expression'; readonly expression: string };
 
 const globFields = ['model', 'serial', 'modalias', 'uuid', 'wwid', 'busPath'] as const;
 const types = ['nvme', 'sd', 'hdd', 'ssd'];
 
-/** Metal mode needs one of the two; a selector with a key that Talos cannot use is refused. */
+/** Metal mode requires `disk` or `diskSelector`. Selector keys that Talos does not support are rejected. */
 export function parseDiskWish(install: {
   readonly disk?: string | undefined;
   readonly diskSelector?: Readonly<Record<string, string>> | undefined;
@@ -30,7 +30,9 @@ export function parseDiskWish(install: {
   return { kind: 'selector', terms: diskSelector };
 }
 
-/** The first disk that fits, as Talos takes it; disks without a transport (loop, device mapper) never fit a selector. */
+/**
+ * The first matching disk, as Talos selects it. Disks without a transport (loop, device mapper) never match a selector.
+ */
 export function matchDisk<Disk extends { readonly hardware: DiskScenario }>(
   wish: DiskWish,
   disks: readonly Disk[],
@@ -89,7 +91,7 @@ const units: Readonly<Record<string, number>> = {
   TiB: 2 ** 40,
 };
 
-/** `>= 100GB` as a predicate. */
+/** Parses a size condition such as `>= 100GB` into a predicate. */
 function parseSize(text: string): ((sizeBytes: bigint) => boolean) | undefined {
   const [, operator = '==', number, unit = ''] = /^\s*(<=|>=|<|>|==)?\s*(\d+)\s*([A-Za-z]*)\s*$/.exec(text) ?? [];
   const factor = units[unit];

@@ -12,7 +12,7 @@ const blank = {
 };
 
 describe('SimDisk', () => {
-  it('loses what was on it when Talos is installed, and the etcd data of an earlier install too', () => {
+  it('loses its contents, including old etcd data, when Talos is installed', () => {
     const disk = new SimDisk({ ...blank, signatures: [{ partition: 0, name: 'lvm2-pv' }] });
     disk.writeTalos('v1.13.9', 'first');
     disk.install!.etcd = { clusterId: 1n, memberId: 2n };
@@ -27,7 +27,7 @@ describe('SimDisk', () => {
     expect(new SimDisk({ ...blank, name: 'sda', signatures: [] }).partitionName(3)).toBe('sda3');
   });
 
-  it('loses single partitions, or everything', () => {
+  it('erases single partitions or the whole disk', () => {
     const disk = new SimDisk({ ...blank, signatures: [] });
     disk.writeTalos('v1.13.9', 'config');
     disk.install!.etcd = { clusterId: 1n, memberId: 2n };

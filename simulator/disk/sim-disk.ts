@@ -1,25 +1,25 @@
 import type { DiskScenario, Signature } from '../scenario.ts';
 import { BootEntries, type EntryChange } from './boot-entries.ts';
 
-/** What Talos keeps on the disk that it is installed on. */
+/** The state that Talos stores on its system disk. */
 export interface TalosInstall {
   readonly boot: BootEntries;
-  /** To be installed with the next boot (META keys 7 and 8). */
+  /** A staged upgrade, installed at the next boot (META keys 7 and 8). */
   staged: readonly [version: string, schematic: string | undefined] | undefined;
-  /** What is on the META partition by key. A running Talos has a copy of its own, which it writes as a whole. */
+  /** Contents of the META partition by key. A running node has its own copy and always writes all of it. */
   meta: ReadonlyMap<number, Uint8Array>;
   /** Text of the machine config on STATE; `undefined` when STATE is empty. */
   config: string | undefined;
-  /** The data directory on EPHEMERAL; `undefined` when it is empty. */
+  /** The etcd data directory on EPHEMERAL; `undefined` when it is empty. */
   etcd: { readonly clusterId: bigint; readonly memberId: bigint; readonly isDamaged?: true } | undefined;
-  /** What was uploaded for a bootstrap that recovers. */
+  /** The etcd snapshot uploaded for a recovery bootstrap. */
   snapshot: Uint8Array | undefined;
 }
 
-/** META key of the entry to go back to, from an upgrade until the new system was running and ready. */
+/** META key that holds the fallback entry, from an upgrade until the new version is running and ready. */
 export const fallbackKey = 6;
 
-/** What the installer does for an upgrade: the new system beside what runs, first in the boot order. */
+/** Installs an upgrade: adds the new boot entry, makes it the default and records the fallback in META. */
 export function installBeside(install: TalosInstall, version: string, schematic?: string): EntryChange {
   const change = install.boot.upgrade(version, schematic);
   if (change.fallback !== undefined) {
@@ -30,32 +30,32 @@ export function installBeside(install: TalosInstall, version: string, schematic?
 
 const MiB = 1024n * 1024n;
 
-/** A disk: hardware that never changes, and what is on it. It outlives every reboot. */
+/** A simulated disk: fixed hardware properties and contents that persist across reboots. */
 export class SimDisk {
   readonly hardware: DiskScenario;
   signatures: readonly Signature[];
   install: TalosInstall | undefined;
-  /** How often an installer has written it: every one of them was a wipe. */
+  /** Number of installs on this disk, each of which wiped it. */
   wipes = 0;
   isBootable = true;
-  /** The volume group that it is in; `isActive`: the kernel has its volumes, so that nobody can wipe the disk. */
+  /** The disk's LVM volume group. While `isActive`, the kernel has its volumes mapped and the disk cannot be wiped. */
   group: string | undefined;
   isActive = false;
-  /** How the pool is built that it is in. */
+  /** Layout of the storage pool that the disk belongs to. */
   layout: { readonly thinPool?: string | undefined; readonly zpool?: string; readonly isMirror?: boolean } = {};
-  /** It is in a volume group, and no volume lies on it. */
+  /** The disk is in a volume group but holds no volume. */
   isUnused = false;
 
   constructor(hardware: DiskScenario) {
     this.hardware = hardware;
     this.signatures = hardware.signatures;
-    // Talos activates every group that it finds.
+    // Talos activates every volume group that it finds.
     if (hardware.signatures.some(({ name }) => name === 'lvm2-pv')) this.joinGroup('old');
   }
 
   /**
-   * What Talos' installer does to the target: everything that was on it is gone (it forces that whatever
-   * `install.wipe` says), and there is a new GPT with Talos' partitions for a machine that boots by UEFI.
+   * Installs Talos: wipes the disk, as the installer does regardless of `install.wipe`, and creates a GPT with the
+   * Talos partitions for UEFI boot.
    */
   writeTalos(version: string, config: string | undefined, schematic?: string): void {
     this.wipes += 1;
@@ -78,7 +78,7 @@ export class SimDisk {
     };
   }
 
-  /** What an installer leaves that ends with an error after it has made the partitions: Talos takes it for its system disk. */
+  /** Simulates an installer that fails after partitioning. Talos then treats the disk as its system disk. */
   breakOffInstall(version: string): void {
     this.writeTalos(version, undefined);
     this.signatures = this.signatures.filter(({ partition }) => partition < 3);
@@ -97,7 +97,7 @@ export class SimDisk {
     this.isActive = true;
   }
 
-  /** Nothing is on it any more. */
+  /** Wipes the whole disk. */
   erase(): void {
     this.group = undefined;
     this.layout = {};
@@ -107,7 +107,7 @@ export class SimDisk {
     this.install = undefined;
   }
 
-  /** What Talos' reset does to single partitions: the data is gone, the partition stays. */
+  /** Wipes one partition as a Talos reset does: the data is lost and the partition remains. */
   erasePartition(label: string): void {
     if (this.install === undefined) return;
     if (label === 'STATE') this.install.config = undefined;
@@ -116,7 +116,7 @@ export class SimDisk {
       this.install.etcd = undefined;
       this.install.snapshot = undefined;
     }
-    // Without its boot loader the machine starts what comes over the network; the other partitions are found again.
+    // Without a boot loader the machine falls back to network boot; the other partitions remain readable.
     if (label === 'EFI' || label === 'BOOT') this.isBootable = false;
   }
 

@@ -6,7 +6,7 @@ import { isSince } from '../node/talos-release.ts';
 import { pace } from '../time/pace.ts';
 import { readSnapshot } from './etcd-snapshot.ts';
 
-/** Starts an etcd cluster on this node, or throws a refusal. It looks at things in the order in which Talos does. */
+/** Bootstraps etcd on this node or throws a `Refusal`. Preconditions are checked in the same order as in Talos. */
 export async function bootstrapEtcd(node: TalosNode, request: BootstrapRequest): Promise<void> {
   const { fabric } = node.host;
   try {
@@ -34,7 +34,7 @@ function refuseEarly({ config, version, services }: TalosNode): void {
   }
 }
 
-/** The certificates of etcd are dated by the node's clock. */
+/** Waits for time sync, because the etcd certificates are dated by the node's clock. */
 async function awaitClock({ host }: TalosNode): Promise<void> {
   const { clock, time } = host;
   if (!time.isInSync) await clock.sleep(pace.bootstrapClockWait);

@@ -37,7 +37,7 @@ const startedMember = {
   ...{ raftIndex: 29n, raftAppliedIndex: 29n },
 };
 
-/** What Talos asks etcd for its callers: some of the member on this node, some of the cluster as a whole. */
+/** The etcd calls of MachineService. Some go to the local member, others to any member of the cluster. */
 export function etcdCalls(node: TalosNode): EtcdHandlers {
   const own = (what: string, { signal }: TalosCall) => {
     requireControlPlane(node, what);
@@ -135,7 +135,7 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
     async etcdAlarmDisarm(_, call) {
       const { cluster } = await own('etcd alarm list', call);
       await requireLeader(node, cluster, 'etcdAlarmDisarm', call.signal);
-      // Talos names no member, which is all of them.
+      // Talos passes no member ID, which disarms the alarms of all members.
       return { messages: [{ memberAlarms: alarmsOf(cluster.alarms.splice(0)) }] };
     },
 
@@ -168,12 +168,12 @@ function downgradeTo(version: string) {
 
 const notEnoughStarted = 're-configuration failed due to not enough started members';
 
-/** What a graceful reset does first: a machine whose etcd has no data has nothing to leave. */
+/** The first step of a graceful reset. A node without etcd data skips it. */
 export async function leaveEtcdIfMember(node: TalosNode, signal: AbortSignal): Promise<void> {
   if (node.systemDisk?.install?.etcd !== undefined) await leaveEtcd(node, signal);
 }
 
-/** Takes the member out of its cluster, stops etcd and deletes its data; throws when the others could not go on. */
+/** Removes the member, stops etcd and deletes its data. Throws if the remaining members would have no quorum. */
 async function leaveEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
   const cluster = await wholeEtcd(node, signal);
   const id = node.etcdMemberId ?? 0n;

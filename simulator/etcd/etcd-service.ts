@@ -6,8 +6,8 @@ import { stillOnAfter } from '../time/still-on.ts';
 import { knownEtcd } from './reach-etcd.ts';
 
 /**
- * The etcd service of a control plane: `Preparing` until this node is bootstrapped or
- * finds a cluster to join, then a learner, then a member with a vote. Ends with the signal.
+ * Runs the etcd service of a control plane until the signal aborts. It stays `Preparing` until the node is bootstrapped
+ * or finds a cluster, which it joins as a learner before being promoted.
  */
 export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
   const { clock, random, fabric } = node.host;
@@ -24,7 +24,7 @@ export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<voi
   }
   node.setService('etcd', 'Preparing', 'Running pre state', false);
   while (install.etcd === undefined) {
-    // It asks the cluster to be let in, and finds it as every other call does.
+    // Joining locates the cluster through the same endpoints as every other etcd call.
     const cluster = knownEtcd(node) === undefined ? undefined : fabric.etcd.joinable(ca);
     const member = cluster?.addLearner(node.hostname, node.address);
     if (cluster !== undefined && member !== undefined) install.etcd = { clusterId: cluster.id, memberId: member.id };
@@ -51,7 +51,7 @@ export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<voi
     let wasHealthy: boolean | undefined;
     let ledAt = clock.monotonic();
     do {
-      // It was told to leave its cluster: etcd is stopped and its data is gone.
+      // The member has left the cluster: etcd is stopped and its data is deleted.
       if (ownId() !== memberId) return;
       if (cluster.hasQuorum && cluster.members.has(memberId)) ledAt = clock.monotonic();
       const isHealthy = clock.monotonic() - ledAt < pace.noticeLostQuorum;

@@ -6,7 +6,7 @@ import type { EtcdCluster, EtcdMember } from './sim-etcd.ts';
 const pageBytes = 4096;
 const pageHeaderBytes = 16;
 const pages = 14;
-/** The first page that is free; ours is there to say whose database it is. */
+/** The first free page. The simulator stores the cluster ID in it. */
 const firstFree = 4;
 
 export const databaseBytes = pages * pageBytes;
@@ -14,7 +14,10 @@ export const usedBytes = firstFree * pageBytes;
 
 const magic = 'simulated etcd snapshot of cluster ';
 
-/** A small bbolt database, as tools of etcd open it: two meta pages, the list of free pages, a root with the buckets of a new etcd. */
+/**
+ * Builds a small bbolt database that etcd tools can open: two meta pages, the freelist, and a root with the buckets of
+ * a new etcd.
+ */
 export function databaseOf({ id, listed }: EtcdCluster): Buffer {
   const database = Buffer.alloc(databaseBytes);
   writeMeta(database, 0);
@@ -26,7 +29,7 @@ export function databaseOf({ id, listed }: EtcdCluster): Buffer {
     .map((member) => ({ key: Buffer.from(member.id.toString(16)), value: Buffer.from(describe(member)) }))
     .toSorted((one, other) => one.key.compare(other.key));
   const firstRevision = Buffer.from('0000000000000002' + '5f' + '0000000000000000', 'hex');
-  // A KeyValue of protobuf: field 1, nine bytes.
+  // A protobuf KeyValue: field 1, nine bytes.
   const firstKey = Buffer.from('\x0a\x09/registry');
   const buckets = [
     { key: Buffer.from('key'), value: bucketOf([{ key: firstRevision, value: firstKey }]), isBucket: true },
@@ -37,13 +40,13 @@ export function databaseOf({ id, listed }: EtcdCluster): Buffer {
   return database;
 }
 
-/** The database with the SHA-256 that etcd appends when it is asked for a snapshot. */
+/** The database followed by the SHA-256 that etcd appends to a snapshot. */
 export function takeSnapshot(cluster: EtcdCluster): Buffer {
   const database = databaseOf(cluster);
   return Buffer.concat([database, createHash('sha256').update(database).digest()]);
 }
 
-/** The cluster that it was taken from. `isRaw`: a file copied from a member, which has no hash. */
+/** Returns the ID of the snapshot's cluster. `isRaw`: the file was copied from a data directory and has no hash. */
 export function readSnapshot(snapshot: Uint8Array, isRaw: boolean): bigint {
   const database = isRaw ? snapshot : snapshot.subarray(0, -32);
   const isIntact = isRaw || createHash('sha256').update(database).digest().equals(snapshot.subarray(-32));
@@ -61,10 +64,12 @@ interface Entry {
   readonly isBucket?: boolean;
 }
 
-/** A bucket that is small enough to be the value of its name: no root page, no sequence, and then its only page. */
+/** An inline bucket: a header with no root page and no sequence, followed by its only page. */
 const bucketOf = (entries: readonly Entry[]) => Buffer.concat([Buffer.alloc(16), leafOf(0, entries)]);
 
-/** bbolt, page.go: a table of entries, each with the way from there to its key, and then all keys and values. */
+/**
+ * A bbolt leaf page (page.go): a table of entries, each with the offset of its key, followed by all keys and values.
+ */
 function leafOf(page: number, entries: readonly Entry[]): Buffer {
   const table = Buffer.alloc(pageHeaderBytes + entries.length * 16);
   table.writeBigUInt64LE(BigInt(page), 0);
@@ -80,7 +85,7 @@ function leafOf(page: number, entries: readonly Entry[]): Buffer {
   return Buffer.concat([table, ...entries.flatMap(({ key, value }) => [key, value])]);
 }
 
-/** Returns what follows the header. */
+/** Writes a page header and returns the rest of the page. */
 function writePageHeader(database: Buffer, header: { page: number; flags: number; count: number }): Buffer {
   const page = database.subarray(header.page * pageBytes, (header.page + 1) * pageBytes);
   page.writeBigUInt64LE(BigInt(header.page), 0);
@@ -89,7 +94,7 @@ function writePageHeader(database: Buffer, header: { page: number; flags: number
   return page.subarray(pageHeaderBytes);
 }
 
-/** bbolt, db.go and meta.go: the page with the higher transaction counts. */
+/** Writes a bbolt meta page (db.go, meta.go). The one with the higher transaction ID is current. */
 function writeMeta(database: Buffer, page: 0 | 1): void {
   const meta = writePageHeader(database, { page, flags: 0x04, count: 0 });
   const [root, freeList] = [3n, 2n];

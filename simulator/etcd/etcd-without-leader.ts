@@ -6,17 +6,18 @@ import { pace } from '../time/pace.ts';
 import { aborted } from '../time/still-on.ts';
 import type { EtcdCluster } from './sim-etcd.ts';
 
-/** How a call to etcd ends. */
+/** How an etcd call fails. */
 interface Ending {
-  /** `never`: it hangs until the caller leaves. */
+  /** Delay before the error. With `never`, the call hangs until it is cancelled. */
   readonly after: Millis | 'never';
-  /** What Talos writes before the words of etcd; `ID` is the member that it is about. */
+  /** The prefix that Talos adds to the etcd error; `ID` stands for the member ID. */
   readonly says?: string;
 }
 
 /**
- * What calls come to while no member leads, as Talos v1.13.9 answered with one of two members paused; `etcdLeaveCluster`
- * and `etcdAlarmDisarm` by its source. What is not here goes on: snapshot, status and defragmentation ask one member alone.
+ * How calls fail without an etcd leader. Recorded on Talos v1.13.9 with one of two members paused; `etcdLeaveCluster`
+ * and `etcdAlarmDisarm` follow the Talos source. Snapshot, status and defragment need only the local member and still
+ * work.
  */
 const endings = {
   etcdMemberList: { after: pace.etcdGivesUp },
@@ -30,7 +31,7 @@ const endings = {
   etcdAlarmDisarm: { after: 'never' },
 } as const satisfies Readonly<Record<string, Ending>>;
 
-/** Returns when a member leads; else ends the call in the way and at the time in which it ends in life. */
+/** Returns if etcd has a leader. Otherwise fails the call with the real error after the real delay. */
 export async function requireLeader(
   { host, isEtcdCutOff }: TalosNode,
   cluster: EtcdCluster,

@@ -5,7 +5,7 @@ import { pace } from '../time/pace.ts';
 import { aborted } from '../time/still-on.ts';
 import type { EtcdCluster, EtcdMember } from './sim-etcd.ts';
 
-/** The member on this node and its cluster. Talos waits five seconds for an etcd that does not run, and says so then. */
+/** The local etcd member and its cluster. If etcd is not running, fails after five seconds, as Talos does. */
 export async function ownEtcd(
   node: TalosNode,
   signal: AbortSignal,
@@ -20,7 +20,7 @@ export async function ownEtcd(
   );
 }
 
-/** The cluster as a whole, at the addresses that Talos knows; hangs until the signal when none of them answers. */
+/** The etcd cluster, reached through the endpoints that Talos knows. Hangs until the signal aborts if none responds. */
 export async function wholeEtcd(node: TalosNode, signal: AbortSignal): Promise<EtcdCluster> {
   const cluster = knownEtcd(node);
   if (cluster !== undefined) return cluster;
@@ -29,9 +29,9 @@ export async function wholeEtcd(node: TalosNode, signal: AbortSignal): Promise<E
 }
 
 /**
- * Talos knows the addresses of etcd from discovery, from the Kubernetes API as long as it has met that since its boot
- * (EndpointController), or else only the shared address of its config, where `cluster.etcd.advertisedSubnets` keeps etcd from
- * listening.
+ * The etcd cluster, if the node can locate it. Talos learns etcd endpoints from cluster discovery, or from the
+ * Kubernetes API if it has reached it since boot (EndpointController). Otherwise it knows only the VIP, on which etcd
+ * does not listen when `cluster.etcd.advertisedSubnets` is set.
  */
 export function knownEtcd({ host, config, systemDisk, knowsMembers }: TalosNode): EtcdCluster | undefined {
   const { fabric } = host;

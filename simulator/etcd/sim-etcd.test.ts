@@ -9,8 +9,8 @@ const started = () => {
   return { world, cluster, member };
 };
 
-describe('the etcd of the rack', () => {
-  it('takes one learner at a time', () => {
+describe('simulated etcd', () => {
+  it('accepts one learner at a time', () => {
     const { cluster } = started();
     const second = cluster.addLearner('cp-2', '10.0.0.2')!;
     second.isUp = true;
@@ -19,7 +19,7 @@ describe('the etcd of the rack', () => {
     expect(cluster.addLearner('cp-3', '10.0.0.3')).toBeDefined();
   });
 
-  it('loses its quorum with half of the votes, and takes nobody then', () => {
+  it('loses quorum with half of the voters down, and then accepts no new member', () => {
     const { world, cluster, member } = started();
     const second = cluster.addLearner('cp-2', '10.0.0.2')!;
     second.isUp = true;
@@ -45,7 +45,7 @@ describe('the etcd of the rack', () => {
     expect(cluster.members.size).toBe(1);
   });
 
-  it('is closed to nodes with another CA', () => {
+  it('rejects nodes with another CA', () => {
     expect(started().world.joinable('other')).toBeUndefined();
   });
 });

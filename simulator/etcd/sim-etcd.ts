@@ -5,16 +5,16 @@ export interface EtcdMember {
   readonly hostname: string;
   readonly address: string;
   isLearner: boolean;
-  /** Its process runs and answers. */
+  /** The member is running and reachable. */
   isUp: boolean;
-  /** It was up once: until then the others know neither its name nor where clients find it. */
+  /** The member has started at least once. Until then its name and client URLs are unknown to the cluster. */
   isNamed: boolean;
 }
 
-/** One etcd cluster: who is a member, who has a vote. Its data lives as long as the rack does. */
+/** The membership, leader and alarms of one etcd cluster. Its data lasts as long as the rack. */
 export class EtcdCluster {
   readonly id: bigint;
-  /** PEM of the CA that its members trust: nodes of another cluster cannot join. */
+  /** PEM of the etcd CA. Nodes with another CA cannot join. */
   readonly ca: string;
   readonly members = new Map<bigint, EtcdMember>();
   readonly alarms: { memberId: bigint; alarm: 'NOSPACE' | 'CORRUPT' }[] = [];
@@ -30,13 +30,13 @@ export class EtcdCluster {
     this.#random = random;
   }
 
-  /** A majority of those with a vote is up. */
+  /** More than half of the voting members are up. */
   get hasQuorum(): boolean {
     const voters = [...this.members.values()].filter((member) => !member.isLearner);
     return voters.filter((member) => member.isUp).length > voters.length / 2;
   }
 
-  /** Who leads; `undefined` without a quorum. */
+  /** The leader; `undefined` without quorum. */
   get leader(): EtcdMember | undefined {
     if (!this.hasQuorum) return undefined;
     const able = [...this.members.values()].filter(({ isLearner, isUp }) => isUp && !isLearner);
@@ -45,12 +45,12 @@ export class EtcdCluster {
     return leader;
   }
 
-  /** Of Raft: one more with each change of the leader. */
+  /** The Raft term, incremented on each leader change. */
   get term(): bigint {
     return this.#term;
   }
 
-  /** By ID, as etcd lists them. */
+  /** Members sorted by ID, as etcd lists them. */
   get listed(): readonly EtcdMember[] {
     return [...this.members.values()].sort((one, other) => (one.id < other.id ? -1 : 1));
   }
@@ -61,7 +61,7 @@ export class EtcdCluster {
     this.#term += 1n;
   }
 
-  /** Another member leads from now on; `undefined` when there is no other that can. */
+  /** Moves leadership to another voting member and returns it; `undefined` if none is up. */
   transferLeadership(): EtcdMember | undefined {
     const from = this.leader;
     const to = [...this.members.values()].find(({ id, isLearner, isUp }) => isUp && !isLearner && id !== from?.id);
@@ -69,7 +69,7 @@ export class EtcdCluster {
     return to;
   }
 
-  /** Counts a request that only etcd's own checks would stop. */
+  /** Counts a removal request that would lose quorum if etcd did not reject it. */
   noteRemoval(id: bigint): void {
     if (this.members.has(id) && !this.#bearsLossOf(id)) this.rashRemovals += 1;
   }
@@ -79,10 +79,7 @@ export class EtcdCluster {
     return this.hasQuorum && voters.filter((one) => one.isUp).length > voters.length / 2;
   }
 
-  /**
-   * As etcd with its strict check of reconfigurations: not while there is no quorum, and not if those that are up would
-   * have none afterwards.
-   */
+  /** Removes a member under etcd's strict reconfiguration check: the cluster must have quorum before and after. */
   remove(id: bigint): 'removed' | 'absent' | 'no-quorum' {
     if (!this.members.has(id)) return 'absent';
     if (!this.#bearsLossOf(id)) return 'no-quorum';
@@ -91,8 +88,8 @@ export class EtcdCluster {
   }
 
   /**
-   * As Talos joins: an earlier member of the same name is removed first, then a learner is added. `undefined` while
-   * there is no quorum or another learner has not been promoted (etcd allows one).
+   * Joins as Talos does: removes any member with the same name, then adds a learner. Returns `undefined` without quorum
+   * or while another learner exists (etcd allows one).
    */
   addLearner(hostname: string, address: string): EtcdMember | undefined {
     if (!this.hasQuorum) return undefined;
@@ -104,7 +101,7 @@ export class EtcdCluster {
     return this.add(hostname, address, true);
   }
 
-  /** False while there is no quorum. */
+  /** Promotes a learner. Returns false without quorum. */
   promote(id: bigint): boolean {
     const member = this.members.get(id);
     if (member === undefined || !this.hasQuorum) return false;
@@ -119,7 +116,7 @@ export class EtcdCluster {
   }
 }
 
-/** Every etcd cluster that was ever bootstrapped in this rack. There should be one; nothing in etcd keeps it at one. */
+/** Every etcd cluster bootstrapped in this rack. There should be only one, but etcd does not enforce that. */
 export class EtcdWorld {
   readonly clusters: EtcdCluster[] = [];
   readonly #random: SeededRandom;
@@ -128,7 +125,7 @@ export class EtcdWorld {
     this.#random = random;
   }
 
-  /** A new cluster with this node as its only member; the caller has seen that its data directory is empty. */
+  /** Creates a single-member cluster. The caller must have checked that the data directory is empty. */
   bootstrap(ca: string, hostname: string, address: string): { cluster: EtcdCluster; member: EtcdMember } {
     const cluster = new EtcdCluster(ca, this.#random);
     this.clusters.push(cluster);
@@ -139,12 +136,12 @@ export class EtcdWorld {
     return this.clusters.find((cluster) => cluster.id === id);
   }
 
-  /** The newest cluster with this CA of which a member is up. */
+  /** The newest cluster with this CA that has a running member. */
   running(ca: string | undefined): EtcdCluster | undefined {
     return this.clusters.findLast((one) => one.ca === ca && [...one.members.values()].some(({ isUp }) => isUp));
   }
 
-  /** The cluster that a node with this CA finds when it looks for one to join. */
+  /** The cluster that a node with this CA would join. */
   joinable(ca: string): EtcdCluster | undefined {
     return this.clusters.find((cluster) => cluster.ca === ca && cluster.hasQuorum);
   }

@@ -5,8 +5,8 @@ import type { NodeConfig } from '../config/node-config.ts';
 import { issueLeaf } from '../sim-pki.ts';
 
 /**
- * The admin kubeconfig as a control plane makes it, in the form in which it is sent: gzip of a tar with one file. Talos
- * never closes its tar writer, so there is neither padding after the content nor an end of the archive.
+ * The admin kubeconfig as a control plane sends it: a gzipped tar with one file. Talos never closes its tar writer, so
+ * the archive has neither padding nor an end marker.
  */
 export async function kubeconfigArchive(config: NodeConfig, clock: Clock): Promise<Uint8Array> {
   const content = Buffer.from(await renderKubeconfig(config, clock));

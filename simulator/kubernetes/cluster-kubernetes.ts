@@ -13,14 +13,14 @@ export interface ApiServer {
 
 export interface Listener {
   close(): Promise<void>;
-  /** Its socket closes. Kubelets, which have KubePrism, go on. */
+  /** Closes only the socket. Kubelets are unaffected because they use KubePrism. */
   deafen(): Promise<void>;
 }
 
-/** One Kubernetes: the state, and the addresses on which API servers serve it now. */
+/** One Kubernetes cluster: its objects and the addresses of its running API servers. */
 export class KubernetesPlane {
   readonly store: KubeStore;
-  /** No API server stays up, as when their certificates have expired; what they know is in etcd. */
+  /** All API servers are down, as with expired certificates. Their state remains in etcd. */
   isDown = false;
   readonly #cluster: ClusterConfig;
   readonly #clock: Clock;
@@ -33,12 +33,12 @@ export class KubernetesPlane {
     this.store = new KubeStore({ clock, signal });
   }
 
-  /** An API server answers somewhere. */
+  /** At least one API server is running. */
   get isServed(): boolean {
     return this.#served.size > 0;
   }
 
-  /** Whether the endpoint of that config answers, with this CA and for that bootstrap token. */
+  /** Whether the config's endpoint is served and accepts its CA and bootstrap token. */
   admits({ cluster }: NodeConfig): boolean {
     const server = this.#served.get(
       `${cluster.endpoint.hostname}:${cluster.endpoint.port === '' ? 443 : cluster.endpoint.port}`,
@@ -53,7 +53,7 @@ export class KubernetesPlane {
     );
   }
 
-  /** Takes the shared address when nobody has it; it is free again when the returned listener is closed. */
+  /** Acquires the VIP if it is free. Closing the returned listener releases it. */
   async takeVip(config: NodeConfig, as: ApiServer): Promise<Listener | undefined> {
     if (config.vip === undefined || this.#isVipHeld) return undefined;
     this.#isVipHeld = true;
@@ -67,7 +67,7 @@ export class KubernetesPlane {
     };
   }
 
-  /** An API server on this address, with a certificate of the cluster's CA for its names. */
+  /** Starts an API server on this address, with a certificate issued by the cluster CA. */
   async serve({ cluster }: NodeConfig, address: string, { names, version }: ApiServer): Promise<Listener> {
     const { cert, key } = await issueLeaf(
       { cert: cluster.ca.crt, key: cluster.ca.key ?? '' },

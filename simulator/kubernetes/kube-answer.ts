@@ -17,7 +17,7 @@ export interface KubeRequestParts {
   readonly body: string;
   readonly contentType: string;
   readonly userAgent: string;
-  /** Of the server that answers. */
+  /** The API server's version. */
   readonly version: string;
 }
 
@@ -26,7 +26,7 @@ export type KubeAnswer =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'watch'; readonly of: KindInfo; readonly options: WatchOptions };
 
-/** What the API answers to one request; refusals are `KubeError`s. */
+/** Handles one Kubernetes API request. Errors are thrown as `KubeError`. */
 export function answerKube(store: KubeStore, request: KubeRequestParts): KubeAnswer {
   const parts = request.url.pathname.split('/').filter(Boolean).map(decodeURIComponent);
   const [root] = parts;
@@ -68,7 +68,7 @@ export function answerKube(store: KubeStore, request: KubeRequestParts): KubeAns
   }
 }
 
-/** Somebody's use of an API that goes away is played by a ConfigMap of this name. */
+/** Serves /metrics from the ConfigMap `deprecated-apis`, with which tests simulate the use of deprecated APIs. */
 function metricsOf(store: KubeStore): string {
   const uses = store.find('v1', 'ConfigMap', 'deprecated-apis', 'kube-system') as { data?: object } | undefined;
   return Object.values(uses?.data ?? {}).join('\n');
@@ -105,7 +105,7 @@ function listOrWatch(store: KubeStore, { kind, namespace }: Route, query: URLSea
     apiVersion: apiVersionOf(kind),
     kind: `${kind.kind}List`,
     metadata: { resourceVersion: String(store.resourceVersion) },
-    // As in life, the items of a list do not repeat what they are.
+    // As in Kubernetes, list items omit apiVersion and kind.
     items: store.list(kind, selection).map(({ apiVersion: _, kind: __, ...item }) => item),
   });
 }
@@ -144,7 +144,7 @@ function replaced(
   return object(store.replace(route.kind, next, writeOf(route, request)));
 }
 
-/** Only these have a schema that says how their lists are merged. */
+/** Only built-in kinds support strategic merge patches. */
 const isBuiltIn = ({ group }: KindInfo) => !group.includes('.') || group.endsWith('.k8s.io');
 
 const unknownFormat = () =>
@@ -173,7 +173,7 @@ function parseBody({ body }: KubeRequestParts): unknown {
   }
 }
 
-/** The object of the body, with the namespace and name of the path. */
+/** The object in the request body, with the namespace and name from the path. */
 function bodyFor(route: Route, request: KubeRequestParts): KubeObject {
   const body = parseBody(request);
   const why = mismatch(route, body);

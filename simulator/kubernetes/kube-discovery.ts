@@ -42,7 +42,7 @@ function resourceList(group: string, version: string, kinds: readonly KindInfo[]
       ...(hasStatus
         ? [{ name: `${plural}/status`, singularName: '', namespaced, kind, verbs: ['get', 'patch', 'update'] }]
         : []),
-      // Whoever does not find it here deletes pods instead, past their disruption budgets.
+      // Clients that do not discover this subresource delete pods instead, bypassing PodDisruptionBudgets.
       ...(apiVersionOf(first) === 'v1' && kind === 'Pod' ? [eviction] : []),
     ]),
   };

@@ -1,7 +1,7 @@
 import { apiVersionOf, type KindInfo } from './objects/kube-kinds.ts';
 import { noSuchResource } from './objects/kube-status.ts';
 
-/** What a REST path of the API is about. */
+/** The resource that a REST path addresses. */
 export interface Route {
   readonly kind: KindInfo;
   readonly namespace?: string;
@@ -9,7 +9,9 @@ export interface Route {
   readonly subresource?: 'status';
 }
 
-/** `/api/v1/…` or `/apis/group/version/…`, already split and decoded. 404 for what is not served. */
+/**
+ * Parses the decoded segments of `/api/v1/…` or `/apis/group/version/…`. Throws 404 for a resource that is not served.
+ */
 export function routeOf(parts: readonly string[], kinds: readonly KindInfo[]): Route {
   const [root, ...rest] = parts;
   if (root !== 'api' && root !== 'apis') throw noSuchResource();
@@ -29,7 +31,7 @@ export function routeOf(parts: readonly string[], kinds: readonly KindInfo[]): R
   };
 }
 
-/** Why a body does not belong at a route; `undefined` when it does. */
+/** Why a body does not match its route; `undefined` if it does. */
 export function mismatch({ kind, namespace, name }: Route, body: unknown): string | undefined {
   if (typeof body !== 'object' || body === null) return 'the body is not an object';
   const { apiVersion, kind: bodyKind, metadata } = body as { apiVersion?: string; kind?: string; metadata?: object };

@@ -7,7 +7,7 @@ export interface Selection {
   readonly fieldSelector?: string;
 }
 
-/** Whether an object is selected, by the grammar of label selectors and by equality of fields. */
+/** Builds a predicate from a namespace, a label selector and an equality-based field selector. */
 export function selects({ namespace, labelSelector, fieldSelector }: Selection): (object: KubeObject) => boolean {
   const labels = splitTop(labelSelector ?? '').map(labelTest);
   const fields = splitTop(fieldSelector ?? '').map(fieldTest);
@@ -17,7 +17,7 @@ export function selects({ namespace, labelSelector, fieldSelector }: Selection):
     fields.every((test) => test(object));
 }
 
-/** At the commas that are not inside `in (a,b)`. */
+/** Splits at commas, except inside `in (a,b)`. */
 const splitTop = (text: string) => text.split(/,(?![^(]*\))/).filter((part) => part.trim() !== '');
 
 function labelTest(text: string): (labels: Readonly<Record<string, string>>) => boolean {

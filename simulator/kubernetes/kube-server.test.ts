@@ -45,7 +45,7 @@ interface Seen {
   readonly name: string | undefined;
 }
 
-/** What a watch of ConfigMaps tells, until `count` events came. */
+/** Collects `count` events from a ConfigMap watch. */
 async function watched(query: Record<string, string | boolean>, count: number, change: () => void): Promise<Seen[]> {
   const seen: Seen[] = [];
   await new Promise<void>((resolve, reject) => {
@@ -87,7 +87,7 @@ describe('serveKube with the client library', () => {
     expect(await codeOf(api().read(configMap('a', {})))).toBe(404);
   });
 
-  it('applies, and answers a conflict of managers with 409 and its causes', async () => {
+  it('applies, and reports a field manager conflict as 409 with causes', async () => {
     await apply(configMap('b', { x: '1' }), 'one');
     const refused = apply(configMap('b', { x: '2' }), 'two');
     await expect(refused).rejects.toMatchObject({ code: 409 });
@@ -98,7 +98,7 @@ describe('serveKube with the client library', () => {
     ]);
   });
 
-  it('serves a new kind once its definition is Established', async () => {
+  it('serves a new kind once its CRD is Established', async () => {
     const crd: KubeObject = {
       apiVersion: 'apiextensions.k8s.io/v1',
       kind: 'CustomResourceDefinition',
@@ -126,7 +126,7 @@ describe('serveKube with the client library', () => {
     expect(await codeOf(api().read(thing))).toBe(404);
   });
 
-  it('keeps status and spec apart', async () => {
+  it('updates status and spec separately', async () => {
     const deployment: KubeObject = {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -147,7 +147,7 @@ describe('serveKube with the client library', () => {
     expect(await apply({ ...deployment, spec: { replicas: 2 } }, 'me')).toMatchObject({ metadata: { generation: 2 } });
   });
 
-  it('has no namespace that nobody made, and takes its content along when it goes', async () => {
+  it('requires a namespace to exist, and deletes its contents with it', async () => {
     const inside = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'room' } };
     expect(await codeOf(api().create(inside))).toBe(404);
     const room = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'room' } };
@@ -157,12 +157,12 @@ describe('serveKube with the client library', () => {
     expect(store.find('v1', 'ConfigMap', 'a', 'room')).toBeUndefined();
   });
 
-  it('tries without doing when asked for a dry run', async () => {
+  it('changes nothing in a dry run', async () => {
     await api().create(configMap('dry', {}), undefined, 'All');
     expect(await codeOf(api().read(configMap('dry', {})))).toBe(404);
   });
 
-  it('watches from a resource version, through the eyes of a selector, with bookmarks', async () => {
+  it('watches from a resource version with a selector and bookmarks', async () => {
     const before = String(store.resourceVersion);
     store.put(configMap('w1', {}, { see: 'me' }));
     store.put(configMap('w2', {}));
@@ -190,8 +190,8 @@ describe('serveKube with the client library', () => {
   });
 });
 
-describe('serveKube and its clients', () => {
-  it('knows nobody without a certificate', async () => {
+describe('serveKube authentication', () => {
+  it('rejects a client without a certificate', async () => {
     const anonymous = new KubeConfig();
     const { clusters, contexts } = config;
     anonymous.loadFromOptions({
@@ -203,7 +203,7 @@ describe('serveKube and its clients', () => {
     expect(await codeOf(KubernetesObjectApi.makeApiClient(anonymous).list('v1', 'Node'))).toBe(401);
   });
 
-  it('lets only administrators in', async () => {
+  it('authorizes only administrators', async () => {
     const guest = new KubeConfig();
     guest.loadFromString(await credentials.kubeconfig(server.port, 'guests'));
     expect(await codeOf(KubernetesObjectApi.makeApiClient(guest).list('v1', 'Node'))).toBe(403);

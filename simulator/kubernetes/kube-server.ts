@@ -10,18 +10,18 @@ import { streamWatch } from './watching/kube-watch-stream.ts';
 
 export interface KubeServerOptions {
   readonly address: string;
-  /** 0 lets the system choose. */
+  /** 0 selects a free port. */
   readonly port: number;
   readonly certPem: string;
   readonly keyPem: string;
   readonly clientCaPem: string;
-  /** Of this server, such as `v1.34.1`. */
+  /** The server version, such as `v1.34.1`. */
   readonly version?: string;
 }
 
 /**
- * A Kubernetes API over HTTPS. A client without a certificate of the client CA gets 401, as from Talos, which lets
- * nobody in anonymously; one that is not of the group `system:masters` gets 403, because there is no RBAC here.
+ * Serves a Kubernetes API over HTTPS. A client without a certificate from the client CA gets 401, because Talos
+ * disables anonymous access. RBAC is not simulated, so a client outside `system:masters` gets 403.
  */
 export async function serveKube(
   store: KubeStore,

@@ -4,8 +4,9 @@ import type { KubeStore } from './objects/kube-store.ts';
 import type { ServiceAnswer } from './pods/workloads.ts';
 
 /**
- * What the program behind a Service answers. To a GET that may be in the ConfigMap of its name, under the path with dots for slashes;
- * otherwise the program of that name answers. `undefined` when the request is not for a program.
+ * Handles a Service proxy request. A GET is served from the ConfigMap named like the Service, if it has the path as a
+ * key (dots for slashes). Otherwise the simulated program of that name responds. Returns `undefined` for other
+ * requests.
  */
 export function answerOfService(
   store: KubeStore,

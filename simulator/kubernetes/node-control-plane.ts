@@ -8,9 +8,9 @@ import type { Listener } from './cluster-kubernetes.ts';
 import { talosManifests } from './talos-manifests.ts';
 
 /**
- * The static pods of a control plane: once its etcd has a vote, an API server on its own address, and on the shared one
- * while no other control plane has it. An API server whose etcd loses its quorum goes on answering here. A pod whose image
- * changes in the config ends, and starts again from the new one; the others go on.
+ * Runs the static pods of a control plane. Once etcd is healthy, an API server listens on the node's address, and on
+ * the VIP if that is free. Unlike a real one, it keeps responding when etcd loses quorum. An image change in the config
+ * restarts only that pod.
  */
 export async function runControlPlane(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
   const { clock, random, fabric } = node.host;
@@ -80,7 +80,7 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
     await close();
   }
 
-  /** The kubelet shows a static pod to the API; one with another spec is another pod. */
+  /** Publishes a static pod's mirror pod. A changed spec replaces the pod. */
   function showPod({ hostname }: TalosNode, pod: { name: string; image: string; isReady: boolean }): void {
     const object = mirrorPod(hostname, pod);
     const kind = store.kind('v1', 'Pod');

@@ -9,7 +9,7 @@ import type { KubernetesPlane } from './cluster-kubernetes.ts';
 import { isReady, nodeObject, withReadiness } from './node-object.ts';
 import { runPods } from './pods/run-pods.ts';
 
-/** The kubelet: waits for the cluster's endpoint, registers the node, and says when it is ready. */
+/** Runs the kubelet: waits for the cluster endpoint, registers the Node and reports its readiness. */
 export async function runKubelet(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
   const { clock, random, fabric } = node.host;
   const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
@@ -51,7 +51,7 @@ export async function runKubelet(node: TalosNode, config: NodeConfig, signal: Ab
     }
     const { kubernetesVersion } = node.config ?? config;
     if (kubernetesVersion !== version) {
-      // Its pods go on. Its Node stays as it was: nobody misses a kubelet that soon.
+      // Pods keep running and the Node stays Ready: the restart is shorter than the node monitor grace period.
       node.setService('kubelet', 'Stopping', 'Sending SIGTERM to task kubelet', false);
       if (!(await stillOn(pace.startKubelet))) break;
       version = kubernetesVersion;
@@ -62,7 +62,7 @@ export async function runKubelet(node: TalosNode, config: NodeConfig, signal: Ab
     }
     if (!hasNetwork && isPodNetworkBrought(plane, node, config)) hasNetwork = await stillOn(pace.startPodNetwork);
     const shown = live();
-    // A Node that somebody deleted comes back when its kubelet registers again.
+    // The kubelet registers a deleted Node again.
     if (shown === undefined) store.put(describe(), 'kubelet');
     else if (hasNetwork && !isReady(shown)) store.put(withReadiness(shown, 'True', clock.now()), 'kubelet');
     await runPods(node, store);
@@ -71,7 +71,7 @@ export async function runKubelet(node: TalosNode, config: NodeConfig, signal: Ab
   if (left !== undefined) store.put(withReadiness(left, 'Unknown', clock.now()), 'kube-controller-manager');
 }
 
-/** Talos brings flannel itself; any other pod network is in what Flux applies. */
+/** Whether a CNI is installed. Talos deploys flannel itself; any other CNI comes from Flux. */
 function isPodNetworkBrought({ store }: KubernetesPlane, node: TalosNode, config: NodeConfig): boolean {
   if (config.cluster.cni === 'flannel') return true;
   if (!node.host.fluxBringsPodNetwork) return false;
@@ -80,7 +80,7 @@ function isPodNetworkBrought({ store }: KubernetesPlane, node: TalosNode, config
   return [...applied, ...(cilium === undefined ? [] : [cilium])].some(isReady);
 }
 
-/** Talos' own view of its Node, as its conditions need it: one that is cordoned is as ready as others (MachineStatusController). */
+/** Whether Talos considers its Node ready. Cordoning does not affect this (MachineStatusController). */
 export function isReadyInKubernetes(node: TalosNode, config: NodeConfig): boolean {
   const object = node.host.fabric.planeFor(node.config ?? config)?.store.find('v1', 'Node', node.hostname);
   return object !== undefined && isReady(object);

@@ -2,7 +2,7 @@ import { dig, digList, type KubeObject } from '../../cluster/kube/kube-object.ts
 import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 
-/** A Node as a kubelet registers it: there, and not ready, because no pod network has been set up yet. */
+/** A Node as the kubelet registers it: NotReady, because there is no CNI yet. */
 export function nodeObject(node: TalosNode, config: NodeConfig, now: Date): KubeObject {
   const isControlPlane = config.type === 'controlplane';
   const arch = node.host.machine.firmware.architecture === 11 || node.host.machine.firmware.architecture === 19;
@@ -51,7 +51,7 @@ const reasons = {
   Unknown: { reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.' },
 } as const;
 
-/** The same Node with its Ready condition set; the other conditions stay. */
+/** Returns the Node with its Ready condition replaced and its other conditions unchanged. */
 export function withReadiness(node: KubeObject, status: keyof typeof reasons, now: Date): KubeObject {
   const at = now.toISOString().replace(/\.\d+Z$/, 'Z');
   const ready = { type: 'Ready', status, ...reasons[status], lastHeartbeatTime: at, lastTransitionTime: at };

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../cluster/kube/kube-object.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 
-/** Some of the objects that Talos makes in a new cluster, by the id of their resource; it never changes one that is there. */
+/** Some of the Talos bootstrap manifests, by resource ID. Talos never updates an object that already exists. */
 export const talosManifests = ({ proxyImage }: NodeConfig): Readonly<Record<string, readonly KubeObject[]>> => ({
   ...(proxyImage === undefined ? {} : { '10-kube-proxy': [running('DaemonSet', 'kube-proxy', proxyImage)] }),
   '11-core-dns': [running('Deployment', 'coredns', 'registry.k8s.io/coredns/coredns:v1.13.1', { replicas: 2 })],

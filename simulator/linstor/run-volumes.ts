@@ -7,7 +7,8 @@ import type { SimLinstor } from './sim-linstor.ts';
 const driver = 'linstor.csi.linbit.com';
 
 /**
- * Plays LINSTOR's CSI driver, which makes a volume when enough nodes have a pool, and the scheduler for pods with volumes. Ends when aborted.
+ * Simulates the LINSTOR CSI driver and the scheduler until the signal aborts: binds a PVC once enough nodes have its
+ * pool, then schedules the pods that use it.
  */
 export async function runVolumes(
   store: KubeStore,

@@ -6,12 +6,12 @@ import { obeyed, recorded, said } from './linstor-words.ts';
 import { freeDisks, type RackMachine, SimPools } from './sim-pools.ts';
 import { SimVolumes } from './sim-volumes.ts';
 
-/** Given the body, and what stands for each `*` of its path. One that answers nothing has obeyed. */
+/** Receives the request body and the value of each `*` in the path. Returning `undefined` means success. */
 type Route = (body: unknown, ...names: string[]) => ServiceAnswer | undefined;
 
 /**
- * LINSTOR's controller with a satellite on each node of a simulated rack. Its answers are those of a real one (test/recorded/storage), with
- * the nodes and disks of this rack; LINSTOR's own client reads them in test/interop.
+ * A LINSTOR controller with a satellite on each node of a simulated rack. Responses follow recordings of a real one
+ * (test/recorded/storage), with this rack's nodes and disks. test/interop checks them with LINSTOR's own client.
  */
 export class SimLinstor {
   readonly volumes = new SimVolumes();
@@ -81,7 +81,7 @@ export class SimLinstor {
     return node !== undefined && isReady(node);
   }
 
-  /** One with a pool is still known when Kubernetes has forgotten it. */
+  /** A satellite with a storage pool stays registered after its Kubernetes Node is deleted. */
   #satellites(): object[] {
     const names = new Set([
       ...this.#store.all('v1', 'Node').map(({ metadata }) => metadata.name),

@@ -16,14 +16,14 @@ interface Pool {
   readonly backing: string;
 }
 
-/** LINSTOR lists no disk that is smaller. */
+/** LINSTOR does not list smaller disks. */
 const leastBytes = 2n ** 30n;
 
-/** The pools that a simulated LINSTOR knows. */
+/** The storage pools of the simulated LINSTOR. */
 export class SimPools {
   #all: readonly Pool[] = [];
 
-  /** Names of the nodes that have this pool, or any. */
+  /** Names of the nodes that have this pool, or any pool if none is given. */
   nodes(pool?: string): readonly string[] {
     return [...new Set(this.#all.filter(({ name }) => name === (pool ?? name)).map(({ machine }) => machine.name))];
   }
@@ -34,7 +34,7 @@ export class SimPools {
     const paths = digList(body, 'device_paths');
     const taken = machine.disks.filter(({ hardware }) => paths.includes(hardware.path));
     if (this.nodes(name).includes(machine.name)) return recorded('physical-create-again', machine.name);
-    // ZFS is forced.
+    // LINSTOR force-creates ZFS pools, even on used disks.
     if (kind !== 'ZFS' && taken.some(({ signatures }) => signatures.length > 0))
       return recorded('physical-create-on-used-disk', machine.name);
     const isThin = kind === 'LVM_THIN';
@@ -58,7 +58,7 @@ export class SimPools {
     this.#all = this.#all.filter(({ machine, name }) => machine.name !== node || name !== (pool ?? name));
   }
 
-  /** The answer to `/v1/view/storage-pools`. */
+  /** The response to `/v1/view/storage-pools`. */
   view(): object[] {
     return this.#all.map(({ machine, name, kind, backing }) => {
       const disks = machine.disks.filter(({ group, layout }) => (group ?? layout.zpool) === backing.split('/')[0]);

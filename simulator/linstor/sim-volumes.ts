@@ -1,12 +1,15 @@
-/** So many looks see a new copy on its way. */
+/** Number of polls for which a new replica is reported as syncing. */
 const looksToFill = 4;
 
-/** Where the copies of volumes are. An evacuation goes as LINSTOR's guide tells it: no successful one was recorded. */
+/**
+ * Replica placement of the simulated volumes. Evacuation follows the LINSTOR user guide, because no successful one was
+ * recorded.
+ */
 export class SimVolumes {
-  /** Nodes by the name of the volume. */
+  /** Replica nodes by volume name. */
   readonly copies = new Map<string, readonly string[]>();
   readonly ordered = new Map<string, { readonly pool: string; readonly count: number }>();
-  /** By `VOLUME NODE`: by intention, or after an error. */
+  /** Diskless replicas by `VOLUME NODE`: intentionally (`client`) or after a disk error (`detached`). */
   readonly withoutDisk = new Map<string, 'client' | 'detached'>();
   readonly evacuated = new Set<string>();
   #filling: { readonly volume: string; readonly from: string; readonly to: string; looks: number }[] = [];
@@ -16,7 +19,7 @@ export class SimVolumes {
     this.ordered.set(volume, { pool, count: nodes.length });
   }
 
-  /** A node gets a copy, or its disk again. */
+  /** Adds a replica on a node, or reattaches its disk. */
   fill(volume: string, to: string): undefined {
     this.withoutDisk.delete(`${volume} ${to}`);
     this.copies.set(volume, [...new Set([...(this.copies.get(volume) ?? []), to])]);
@@ -33,7 +36,10 @@ export class SimVolumes {
       : this.ordered.get(volume)?.pool;
   }
 
-  /** False when some volume has nowhere to go. Each call makes further copies, as a real one does. */
+  /**
+   * Moves a node's replicas elsewhere; returns false if one has no target. As in LINSTOR, each call adds further
+   * replicas.
+   */
   evacuate(from: string, pools: readonly string[]): boolean {
     this.evacuated.add(from);
     return [...this.copies].every(([volume, nodes]) => {
@@ -55,7 +61,7 @@ export class SimVolumes {
         );
   }
 
-  /** The answer to `/v1/view/resources`. A node that is not online says nothing. */
+  /** The response to `/v1/view/resources`. Replicas on an offline node have no state. */
   view(isOnline: (node: string) => boolean): object[] {
     for (const move of this.#filling) if (++move.looks > looksToFill) this.forget(move.from, move.volume);
     this.#filling = this.#filling.filter(({ looks }) => looks <= looksToFill);

@@ -1,7 +1,7 @@
 import { storageClasses } from '../../cluster/catalog/linstor/storage-classes.ts';
 import { connectKube } from '../../cluster/index.ts';
 
-/** What LINSTOR's operator would bring: the simulated LINSTOR answers from now on. */
+/** Creates the Service and Deployment that the Piraeus operator would, which makes the simulated LINSTOR reachable. */
 export async function startLinstorController(kubeconfig: string): Promise<void> {
   const kube = connectKube(kubeconfig);
   const metadata = { name: 'linstor-controller', namespace: 'default' };
@@ -11,7 +11,7 @@ export async function startLinstorController(kubeconfig: string): Promise<void> 
   await kube.close();
 }
 
-/** What a repository would have Flux bring: LINSTOR, and volumes with two copies. */
+/** Deploys LINSTOR and a two-replica StorageClass, as Flux would from a repository. */
 export async function startLinstor(kubeconfig: string): Promise<void> {
   await startLinstorController(kubeconfig);
   const kube = connectKube(kubeconfig);

@@ -20,8 +20,8 @@ const message: DhcpMessage = {
   ],
 };
 
-describe('the simulated machines’ DHCP', () => {
-  it('puts the fields where RFC 2131 says', () => {
+describe('the simulator’s DHCP codec', () => {
+  it('lays out fields according to RFC 2131', () => {
     const bytes = Buffer.from(writeDhcp(message));
     expect(bytes.subarray(0, 12).toString('hex')).toBe('01010600deadbeef00008000');
     expect(bytes.subarray(16, 24).toString('hex')).toBe('0a0000090a000001');
@@ -29,7 +29,7 @@ describe('the simulated machines’ DHCP', () => {
     expect(bytes.subarray(236).toString('hex')).toBe('6382536335010136040a000001ff');
   });
 
-  it('reads what it wrote', () => {
+  it('decodes what it encodes', () => {
     const read = readDhcp(writeDhcp(message))!;
     expect({ ...read, options: read.options.map(([code, value]) => [code, [...value]]) }).toEqual({
       ...message,
@@ -43,7 +43,7 @@ describe('the simulated machines’ DHCP', () => {
     expect(textOf(optionOf(read, 67)!)).toBe('http://10.0.0.1/a');
   });
 
-  it('never throws on bytes from the wire', () => {
+  it('never throws on arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), fc.uint8Array({ maxLength: 80 }), (bytes, tail) => {
         readDhcp(bytes);

@@ -1,11 +1,11 @@
 import { type MacAddress, macOfBytes } from '../../core/values/mac-address.ts';
 
 /**
- * DHCP as the simulated machines speak it (RFC 2131 section 2, RFC 2132). Written apart from the boot server's codec
- * on purpose: a mistake that both shared would never show.
+ * A DHCP message of a simulated machine (RFC 2131 section 2, RFC 2132). This codec is deliberately independent of the
+ * boot server's, so that the two cannot share a bug.
  */
 export interface DhcpMessage {
-  /** 1 asks, 2 answers. */
+  /** 1 for a request, 2 for a reply. */
   readonly op: number;
   readonly hops: number;
   readonly xid: number;
@@ -16,7 +16,7 @@ export interface DhcpMessage {
   readonly giaddr: string;
   readonly mac: MacAddress;
   readonly file: string;
-  /** In the order of the wire. */
+  /** In wire order. */
   readonly options: readonly DhcpOption[];
 }
 
@@ -41,7 +41,7 @@ export function writeDhcp(message: DhcpMessage): Uint8Array {
   return Buffer.concat([header, ...options, Buffer.from([255])]);
 }
 
-/** `undefined` for what no client would take for DHCP. */
+/** Returns `undefined` if the bytes are not a valid DHCP message. */
 export function readDhcp(bytes: Uint8Array): DhcpMessage | undefined {
   const view = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (view.length < headerBytes + 4 || view.readUInt32BE(headerBytes) !== cookie) return undefined;
@@ -74,7 +74,7 @@ export function readDhcp(bytes: Uint8Array): DhcpMessage | undefined {
   };
 }
 
-/** The value of the option; the parts of a split one joined (RFC 3396). */
+/** The value of an option, with the parts of a split option concatenated (RFC 3396). */
 export function optionOf(message: DhcpMessage, code: number): Uint8Array | undefined {
   const parts = message.options.filter(([known]) => known === code).map(([, value]) => value);
   return parts.length === 0 ? undefined : Buffer.concat(parts);

@@ -3,8 +3,9 @@ import type { Clock } from '../../core/ports.ts';
 import { pace } from '../time/pace.ts';
 
 /**
- * Downloads as OVMF's HTTP boot does: HEAD, then GET, over one address of its own, with `Host` naming no port. Takes no
- * redirect, needs Content-Length and the type `application/efi`. Gives the number of bytes, `undefined` when it gave up.
+ * Downloads a file as OVMF's HTTP boot does: HEAD, then GET, from the machine's own address, with no port in `Host`.
+ * Follows no redirects and requires Content-Length and the type `application/efi`. Returns the byte count, or
+ * `undefined` on failure.
  */
 export async function downloadByHttp(options: {
   readonly url: string;
@@ -54,7 +55,7 @@ async function ask(
     }
     return { sizeBytes, received };
   } catch {
-    // Refused, reset, timed out or switched off: firmware goes on to its next boot option.
+    // Refused, reset, timed out or powered off: the firmware tries its next boot option.
     return undefined;
   } finally {
     life.abort();
@@ -69,7 +70,7 @@ function answerTo(call: ClientRequest): Promise<IncomingMessage> {
   });
 }
 
-/** Breaks a call off when nothing has moved for a while. */
+/** Aborts a request that makes no progress within the HTTP timeout. */
 class Idle {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
@@ -91,7 +92,7 @@ class Idle {
         await this.#clock.sleep(pace.httpTimeout, this.#signal);
         if (this.#signal.aborted) return;
       }
-      call.destroy(new Error('the boot server stopped answering'));
+      call.destroy(new Error('the boot server stopped responding'));
     };
     void wait();
   }

@@ -8,8 +8,8 @@ const blksize = 1468;
 const windowsize = 4;
 
 /**
- * Downloads as OVMF does (RFC 1350, 2347, 2348, 2349, 7440): first a request that only wants the size and is broken off
- * with ERROR 8, then the real one without tsize. Gives the number of bytes, `undefined` when it gave up.
+ * Downloads a file as OVMF does (RFC 1350, 2347, 2348, 2349, 7440): a size probe that is aborted with ERROR 8, then the
+ * real request without tsize. Returns the byte count, or `undefined` on failure.
  */
 export async function downloadByTftp(options: {
   readonly lan: LanPort;
@@ -30,7 +30,7 @@ interface Outcome {
   readonly received: number;
 }
 
-/** One request with everything that follows; ends at the last block, or at the OACK when the size was asked for. */
+/** Runs one read request until the last block, or until the OACK for a size probe. */
 async function transfer(
   { lan, localAddress, clock, server, file, signal }: Parameters<typeof downloadByTftp>[0],
   wishes: Readonly<Record<string, string>>,
@@ -68,7 +68,7 @@ async function transfer(
       if (kind === op.error) return undefined;
       if (kind === op.oack && next === 1) {
         const answer = parseOack(letter.bytes);
-        // EDK2 breaks off when it is told something that it did not ask for, or more than it asked for.
+        // EDK2 aborts if the OACK has an option that it did not request, or a larger value.
         const isSound = Object.entries(answer).every(
           ([name, value]) => name in wishes && (name === 'tsize' || Number(value) <= Number(wishes[name])),
         );
@@ -87,7 +87,7 @@ async function transfer(
       } else if (kind === op.data) {
         if ('tsize' in wishes) return undefined;
         if (letter.bytes.readUInt16BE(2) !== next % 65536) {
-          // EDK2 (Mtftp4RrqHandleData) says what it has, whether it had that block before or misses one between.
+          // EDK2 (Mtftp4RrqHandleData) acknowledges its last in-order block, both for a duplicate and after a gap.
           inWindow = 0;
           sendAck(socket, (next - 1) % 65536, to);
           continue;

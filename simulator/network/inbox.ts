@@ -1,14 +1,14 @@
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, millis } from '../../core/values/millis.ts';
 
-/** What has arrived on a socket, in the order of arrival, for code that waits for it. */
+/** Queues the datagrams received on a socket so that they can be awaited. */
 export class Inbox<Letter> {
   readonly #letters: Letter[] = [];
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   #bell: AbortController | undefined;
 
-  /** Waits end when the signal is aborted. */
+  /** Waits end when the signal aborts. */
   constructor(clock: Clock, signal: AbortSignal) {
     this.#clock = clock;
     this.#signal = signal;
@@ -19,24 +19,24 @@ export class Inbox<Letter> {
     this.#bell?.abort();
   }
 
-  /** Forgets what has arrived. */
+  /** Discards all queued datagrams. */
   clear(): void {
     this.#letters.length = 0;
   }
 
-  /** The next one; `undefined` when none arrives within the span. */
+  /** The next datagram; `undefined` if none arrives within the span. */
   async take(span: Millis): Promise<Letter | undefined> {
     if (this.#letters.length === 0 && !this.#signal.aborted) {
       this.#bell = new AbortController();
       await this.#clock.sleep(span, AbortSignal.any([this.#signal, this.#bell.signal]));
       this.#bell = undefined;
-      // On a busy machine a timer comes before what waits in the sockets; that is not silence.
+      // Under load the timer can fire before pending socket data is read. One more turn avoids a false timeout.
       await new Promise((resolve) => setImmediate(resolve));
     }
     return this.#signal.aborted ? undefined : this.#letters.shift();
   }
 
-  /** Everything that arrives within the span, or until there is one that was wanted; that one is the last. */
+  /** Collects datagrams until the span ends or one matches `isWanted`, which is then the last. */
   async collect(span: Millis, isWanted: (letter: Letter) => boolean): Promise<Letter[]> {
     const until = this.#clock.monotonic() + span;
     const collected: Letter[] = [];

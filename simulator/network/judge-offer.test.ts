@@ -37,22 +37,22 @@ const judge = (
     more.transport ?? 'tftp',
   );
 
-/** The matrix that was measured with OVMF (docs/firmware.md). */
+/** Cases measured with OVMF (docs/firmware.md). */
 describe('judgeOffer', () => {
   const { type, server, pxe, http, skip, file, url } = option;
 
-  it('takes the file of a proxy offer with the skip bit', () => {
+  it('uses the boot file of a proxy offer with the skip-discovery bit', () => {
     const taken = { kind: 'file', server: '10.0.0.2', file: 'uki.efi' };
     expect(judge([type, server, pxe, skip, file])).toEqual(taken);
     expect(judge([type, server, pxe, skip], { file: 'uki.efi' })).toEqual(taken);
     expect(judge([type, server, pxe, skip, file], { siaddr: '10.0.0.3' })).toMatchObject({ server: '10.0.0.3' });
   });
 
-  it('asks port 4011 where there is no option 43', () => {
+  it('queries port 4011 when option 43 is absent', () => {
     expect(judge([type, server, pxe, file])).toEqual({ kind: 'ask-4011', server: '10.0.0.2' });
   });
 
-  it('gives up on a boot menu that is not there', () => {
+  it('gives up when an announced boot menu is missing', () => {
     expect(judge([type, server, pxe, [43, Uint8Array.of(6, 1, 3, 255)], file]).kind).toBe('cancelled');
   });
 
@@ -65,7 +65,7 @@ describe('judgeOffer', () => {
     expect(judge(options).kind).toBe('ignored');
   });
 
-  it('ignores what is not for it, or too long for its buffer', () => {
+  it('ignores replies for other clients and oversized replies', () => {
     expect(judge([type, server, pxe, skip, file], { xid: 8 }).kind).toBe('ignored');
     expect(judge([type, server, pxe, skip, file], { sizeBytes: 1473 }).kind).toBe('ignored');
   });
@@ -80,7 +80,7 @@ describe('judgeOffer', () => {
     }
   });
 
-  it('takes an address from the server that gives one', () => {
+  it('accepts an address offer', () => {
     expect(judge([type, server], { yiaddr: '10.0.0.77' })).toEqual({
       kind: 'address',
       address: '10.0.0.77',
@@ -88,7 +88,7 @@ describe('judgeOffer', () => {
     });
   });
 
-  it('takes both from a server that gives addresses and boot files', () => {
+  it('accepts an address and a boot file from one offer', () => {
     const { type, server, pxe, skip, file, http, url } = option;
     const yiaddr = '10.0.0.77';
     expect(judge([type, server, pxe, skip, file], { yiaddr })).toEqual({

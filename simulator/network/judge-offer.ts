@@ -1,9 +1,9 @@
 import type { FirmwareScenario } from '../scenario.ts';
 import { type DhcpMessage, ipv4Text, optionOf, textOf } from './dhcp-wire.ts';
 
-/** What firmware makes of a DHCP reply while it looks for something to boot. */
+/** How firmware interprets a DHCP reply during network boot. */
 export type Offer =
-  /** `boot`: what the same server says of booting, when it is a boot offer as well. */
+  /** `boot` is set when the same reply is also a boot offer. */
   | { readonly kind: 'address'; readonly address: string; readonly server: string; readonly boot?: BootOffer }
   | BootOffer
   | { readonly kind: 'ignored'; readonly reason: string };
@@ -11,9 +11,9 @@ export type Offer =
 type BootOffer =
   | { readonly kind: 'file'; readonly server: string; readonly file: string }
   | { readonly kind: 'url'; readonly url: string }
-  /** A boot server that wants to be asked on port 4011 first. */
+  /** A boot server that must be queried on port 4011 first. */
   | { readonly kind: 'ask-4011'; readonly server: string }
-  /** PXE-E21: a menu was announced and none came. */
+  /** PXE-E21: a boot menu was announced but not sent. */
   | { readonly kind: 'cancelled' };
 
 interface Asked {
@@ -27,13 +27,13 @@ const ignored = (reason: string): Offer & { readonly kind: 'ignored' } => ({ kin
 const maxPacketBytes = 1472;
 
 /**
- * Judges as strictly as EDK2 does (Dhcp4Io.c, PxeBcDhcp4.c, HttpBootDhcp4.c): a reply without a server identifier is
- * dropped, one without the right vendor class is not a boot offer, and the vendor options decide whether port 4011 is
- * asked. `expected` is the message type: 2 for an OFFER, 5 for the ACK on port 4011.
+ * Evaluates a DHCP reply as strictly as EDK2 (Dhcp4Io.c, PxeBcDhcp4.c, HttpBootDhcp4.c). A reply without a server
+ * identifier is dropped, one without the right vendor class is not a boot offer, and the vendor options decide whether
+ * port 4011 is queried. `expected` is the message type: 2 for an OFFER, 5 for an ACK.
  */
 export function judgeOffer(reply: DhcpMessage, asked: Asked, transport: FirmwareScenario['transport']): Offer {
   if (reply.op !== 2) return ignored('it is not a reply');
-  if (reply.xid !== asked.xid || reply.mac !== asked.mac) return ignored('it is for somebody else');
+  if (reply.xid !== asked.xid || reply.mac !== asked.mac) return ignored('it is for another client');
   if (asked.sizeBytes > maxPacketBytes) return ignored(`it is longer than ${maxPacketBytes} bytes`);
   if (optionOf(reply, 53)?.[0] !== asked.expected) return ignored('option 53 is missing or of another type');
   const serverId = optionOf(reply, 54);
@@ -53,7 +53,7 @@ function judgeBoot(
 ): BootOffer | (Offer & { readonly kind: 'ignored' }) {
   const vendorClass = textOf(optionOf(reply, 60) ?? new Uint8Array());
   if (!vendorClass.startsWith(transport === 'http' ? 'HTTPClient' : 'PXEClient')) {
-    return ignored('option 60 is not the vendor class that it asked with');
+    return ignored('option 60 does not match the vendor class of the request');
   }
   const named = textOf(optionOf(reply, 67) ?? new Uint8Array());
   const file = named === '' ? reply.file : named;

@@ -4,17 +4,17 @@ import type { BootServerPlace, LanScenario } from '../scenario.ts';
 import { type DhcpMessage, ipv4Bytes, ipv4Text, optionOf, readDhcp, writeDhcp } from './dhcp-wire.ts';
 import { openUdpSocket, type SimSocket } from './sim-socket.ts';
 
-/** One machine's place on the LAN: a cable into a switch that relays DHCP, beside an ordinary DHCP server. */
+/** One machine's connection to the LAN, which has a DHCP relay and an ordinary DHCP server. */
 export interface LanPort {
-  /** Broadcasts a DHCP message as the machine. Answers of the LAN's DHCP server and of the boot server arrive alike. */
+  /** Broadcasts a DHCP message from the machine. Both the LAN's DHCP server and the boot server may reply. */
   broadcast(message: DhcpMessage): void;
-  /** A UDP socket of the machine's own on the address that it was given. */
+  /** Opens a UDP socket on the machine's leased address. */
   openSocket(at: Endpoint, onMessage: (bytes: Uint8Array, from: Endpoint) => void): Promise<LanSocket>;
   close(): Promise<void>;
 }
 
 export interface LanSocket {
-  /** `port` is the one that the machine believes in; the switch redirects the well-known ones of the boot server. */
+  /** `to.port` is the port as the machine sees it. The boot server's well-known ports are mapped to its real ones. */
   send(bytes: Uint8Array, to: Endpoint): void;
   close(): Promise<void>;
 }
@@ -24,7 +24,7 @@ export interface LanPlace {
   readonly leasedAddress: string;
   readonly lan: LanScenario;
   readonly bootServer: BootServerPlace;
-  /** Whether the cable swallows the datagram that is on it now. */
+  /** Whether the current datagram is dropped. */
   loses(): boolean;
   onDhcp(message: DhcpMessage, sizeBytes: number): void;
 }
@@ -33,13 +33,13 @@ const discover = 1;
 const offer = 2;
 const request = 3;
 const ack = 5;
-/** RFC 8357: answer to the port that the relay sent from. The sub-option has no content. */
+/** RFC 8357: reply to the relay's source port. The sub-option has no content. */
 const relaySourcePort = Uint8Array.of(19, 0);
 
 /**
- * Plugs a machine in. The switch is a relay agent (RFC 2131 section 4.1.1, RFC 3046) that may not use port 67, because
- * nobody on loopback may without privileges: it says so with RFC 8357's sub-option, and sets giaddr to the machine's
- * address. Replies that a relay agent would not pass on are dropped.
+ * Connects a machine to the LAN. The switch is a relay agent (RFC 2131 section 4.1.1, RFC 3046) that sets giaddr to the
+ * machine's address. Port 67 needs privileges, so it uses another source port and announces that with the RFC 8357
+ * sub-option. Replies that a relay agent would not forward are dropped.
  */
 export async function plugIn(place: LanPlace): Promise<LanPort> {
   const { bootServer, leasedAddress } = place;
@@ -92,7 +92,7 @@ export async function plugIn(place: LanPlace): Promise<LanPort> {
   };
 }
 
-/** What the LAN's own DHCP server answers: an address for everybody who asks, and not a word about booting. */
+/** The reply of the LAN's own DHCP server: an address for every client, without boot options. */
 function leaseFor(asked: DhcpMessage, place: LanPlace): DhcpMessage | undefined {
   if (place.lan.givesAddresses === false) return undefined;
   const type = optionOf(asked, 53)?.[0];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { MessageQueue, merge } from './message-queue.ts';
 
-describe('a queue of messages', () => {
-  it('gives everything in order, also what comes while somebody waits, and ends', async () => {
+describe('MessageQueue', () => {
+  it('yields messages in order, including those added while waiting, and ends on close', async () => {
     const queue = new MessageQueue<number>();
     queue.put(1);
     const all = Array.fromAsync(queue);
@@ -13,7 +13,7 @@ describe('a queue of messages', () => {
     expect(await all).toEqual([1, 2]);
   });
 
-  it('ends with its signal, and fails after what was put', async () => {
+  it('ends on abort, and throws a failure after the queued messages', async () => {
     const left = new AbortController();
     const quiet = Array.fromAsync(new MessageQueue<number>(left.signal));
     left.abort();
@@ -32,7 +32,7 @@ describe('a queue of messages', () => {
 });
 
 describe('merge', () => {
-  it('gives what any of them has, and ends with the last', async () => {
+  it('yields from all sources and ends with the last', async () => {
     const [one, other] = [new MessageQueue<string>(), new MessageQueue<string>()];
     const all = Array.fromAsync(merge([one, other]));
     other.put('b');

@@ -1,4 +1,4 @@
-/** What one side puts and the other takes, in that order. Ends by `close`, or with the signal. */
+/** An async FIFO queue. Iteration ends on `close` or when the signal aborts. */
 export class MessageQueue<Message> implements AsyncIterable<Message> {
   readonly #waiting: Message[] = [];
   #isClosed = false;
@@ -20,7 +20,7 @@ export class MessageQueue<Message> implements AsyncIterable<Message> {
     this.#wake();
   }
 
-  /** Whoever takes gets this after everything that was put. */
+  /** Makes the consumer throw `reason` after the queued messages. */
   fail(reason: unknown): void {
     this.#failure ??= { reason };
     this.close();
@@ -41,7 +41,7 @@ export class MessageQueue<Message> implements AsyncIterable<Message> {
   }
 }
 
-/** All of them at once, as they come; ends when the last of them has. */
+/** Interleaves the sources as their messages arrive, and ends when all have ended. */
 export async function* merge<Message>(sources: readonly AsyncIterable<Message>[]): AsyncGenerator<Message, void> {
   const queue = new MessageQueue<Message>();
   let open = sources.length;

@@ -36,7 +36,7 @@ const answer = (asked: DhcpMessage, type: number, options: DhcpOption[]) =>
     ],
   });
 
-/** Boots over TFTP once, with the boot server that the test wrote. */
+/** Runs one TFTP boot against the test's stub boot server. */
 const boot = async (ports: { dhcpPort: number; proxyDhcpPort?: number; tftpPort?: number }) => {
   const random = seededRandom('firmware');
   const clock = scaledClock(nodeClock, 150);
@@ -69,7 +69,7 @@ const boot = async (ports: { dhcpPort: number; proxyDhcpPort?: number; tftpPort?
 };
 
 describe('the simulated firmware', () => {
-  it('asks as OVMF does, through a relay that wants its answer at its own port', async () => {
+  it('sends the same request as OVMF, through a relay that expects replies on its source port', async () => {
     const heard: { message: DhcpMessage; from: Endpoint }[] = [];
     const dhcpPort = await listen((bytes, from) => heard.push({ message: readDhcp(bytes)!, from }));
     expect(await boot({ dhcpPort })).toBe(false);
@@ -81,12 +81,12 @@ describe('the simulated firmware', () => {
     expect(from.port).not.toBe(67);
     expect(message.options.map(([code]) => code)).toEqual([53, 57, 55, 61, 97, 94, 93, 60, 82]);
     expect([hex(53), hex(93), hex(94), hex(82)]).toEqual(['01', '0007', '010301', '1300']);
-    // The first three fields of the UUID have their low byte first.
+    // The first three fields of the UUID are little-endian.
     expect(hex(97)).toBe('0044454c4c420010358057b7c04f4e5931');
     expect(textOf(optionOf(message, 60)!)).toBe('PXEClient:Arch:00007:UNDI:003001');
   });
 
-  it('does not hear a boot server that forgets its server identifier', async () => {
+  it('ignores a boot server that omits its server identifier', async () => {
     let requests = 0;
     const dhcpPort = await listen((bytes, _, reply) => {
       const asked = readDhcp(bytes)!;
@@ -97,7 +97,7 @@ describe('the simulated firmware', () => {
     expect(requests).toBe(0);
   });
 
-  it('asks on port 4011, from port 4011, when the offer says nothing of skipping that', async () => {
+  it('queries port 4011 from port 4011 when the offer has no skip-discovery bit', async () => {
     const requests = new Set<string>();
     const files = new Set<string>();
     const id: DhcpOption = [54, ipv4Bytes(server)];

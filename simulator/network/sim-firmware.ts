@@ -14,11 +14,11 @@ import type { LanPort } from './lan-relay.ts';
 export interface FirmwareWorld {
   readonly machine: MachineScenario;
   readonly clock: Clock;
-  /** For waits on the boot server, which lives at its own pace. */
+  /** Clock for timeouts on the boot server, which does not run at the simulation's speed. */
   readonly patientClock: Clock;
   readonly random: SeededRandom;
   readonly signal: AbortSignal;
-  /** Plugs the cable in; DHCP replies go to the given function. */
+  /** Connects to the LAN; DHCP replies go to the callback. */
   plug(onDhcp: (message: DhcpMessage, sizeBytes: number) => void): Promise<LanPort>;
 }
 
@@ -28,8 +28,8 @@ interface Reply {
 }
 
 /**
- * UEFI's network boot, once: DISCOVER until somebody offers a file, REQUEST of the address, the file. True when the
- * whole file arrived; false when firmware goes on to its next boot option, the local disk.
+ * Runs one UEFI network boot: DISCOVER until a boot file is offered, REQUEST the address, download the file. Returns
+ * false if the firmware falls through to its next boot option, the local disk.
  */
 export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
   const { clock, patientClock, signal, machine } = world;
@@ -97,7 +97,7 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
     return false;
   }
 
-  /** The two-step form of PXE 2.1: the boot server answers a REQUEST on port 4011, from which EDK2 also sends. */
+  /** Two-step boot of PXE 2.1: sends a REQUEST to the boot server's port 4011, from port 4011 as EDK2 does. */
   async function askBootServer(address: string, server: string): Promise<Offer | undefined> {
     const socket = await lan.openSocket({ address, port: 4011 }, (bytes) => {
       const message = readDhcp(bytes);
@@ -142,7 +142,7 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
   }
 }
 
-/** The options that OVMF sends beside the message type; its REQUEST carries option 57 with the bytes swapped. */
+/** The options that OVMF sends besides the message type. Its REQUEST has the bytes of option 57 swapped. */
 function firmwareOptions({ firmware, uuid, mac }: MachineScenario, type: number): readonly DhcpOption[] {
   const wanted =
     firmware.transport === 'http'
@@ -161,7 +161,7 @@ function firmwareOptions({ firmware, uuid, mac }: MachineScenario, type: number)
   ];
 }
 
-/** SMBIOS writes the first three fields of a UUID with the low byte first (RFC 4578 section 2.3, DSP0134 7.2.1). */
+/** SMBIOS stores the first three fields of a UUID little-endian (RFC 4578 section 2.3, DSP0134 7.2.1). */
 function guidBytes(uuid: string): Uint8Array {
   const [low = '', mid = '', high = '', ...rest] = uuid.split('-');
   const swapped = [low, mid, high].map((field) => Buffer.from(field, 'hex').reverse());

@@ -4,11 +4,14 @@ import type { Endpoint } from '../../core/ports.ts';
 export interface SimSocket {
   readonly port: number;
   send(bytes: Uint8Array, to: Endpoint): void;
-  /** What was sent before has left when this resolves; what is sent after goes nowhere. */
+  /** Resolves once pending sends have completed. Later sends are dropped. */
   close(): Promise<void>;
 }
 
-/** A UDP socket on a loopback address. A closed port on the other side is silence, as it is on a wire. */
+/**
+ * Opens a UDP socket on a loopback address. Errors from a closed peer port are ignored, so the sender just gets no
+ * reply.
+ */
 export async function openUdpSocket(
   at: Endpoint,
   onMessage: (bytes: Uint8Array, from: Endpoint) => void,

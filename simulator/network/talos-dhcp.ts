@@ -5,8 +5,8 @@ import { Inbox } from './inbox.ts';
 import type { FirmwareWorld } from './sim-firmware.ts';
 
 /**
- * Talos' own DHCP client: an ordinary one, with nothing of PXE in it. Goes on until the server acknowledges the address,
- * which it gives, or the signal ends it.
+ * The Talos DHCP client, which uses no PXE options. Retries until it has a lease and returns the address, or
+ * `undefined` if the signal aborts.
  */
 export async function leaseAddress(world: FirmwareWorld): Promise<string | undefined> {
   const { patientClock, machine, random, signal } = world;
@@ -53,6 +53,6 @@ const usual: readonly DhcpOption[] = [
   [55, Uint8Array.of(1, 3, 6, 12, 15, 26, 42, 119, 121)],
 ];
 
-/** A reply that gives an address: what a proxyDHCP server says is not for this client. */
+/** Whether a reply assigns an address. ProxyDHCP replies do not, and are ignored. */
 const isLease = (reply: DhcpMessage, xid: number, type: number) =>
   reply.op === 2 && reply.xid === xid && reply.yiaddr !== '0.0.0.0' && optionOf(reply, 53)?.[0] === type;

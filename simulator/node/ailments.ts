@@ -1,11 +1,11 @@
 import type { TalosNode } from './talos-node.ts';
 
-/** What a machine with `time-servers-gone` still reaches. */
+/** The only NTP server that a machine with `time-servers-gone` can reach. */
 export const spareTimeServer = '192.0.2.123';
 
 const etcdOf = ({ host, systemDisk }: TalosNode) => host.fabric.etcd.byId(systemDisk?.install?.etcd?.clusterId ?? 0n);
 
-/** What can befall a machine while it runs. The last four show with its next boot. */
+/** Failures that can be injected into a running machine. The last four take effect at its next boot. */
 export const ailments = {
   'etcd-corrupt': (node) => void etcdOf(node)?.alarms.push({ memberId: node.etcdMemberId ?? 0n, alarm: 'CORRUPT' }),
   'slow-while-leading'(node) {

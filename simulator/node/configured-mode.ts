@@ -14,7 +14,7 @@ import { aborted, stillOnAfter } from '../time/still-on.ts';
 import type { BootEnd } from './talos-host.ts';
 import type { TalosNode } from './talos-node.ts';
 
-/** Runs a node that has its config until something takes it down or it loses its power. */
+/** Runs a configured node until a power action takes it down or it loses power. */
 export async function runConfigured(node: TalosNode, config: NodeConfig, power: AbortSignal): Promise<BootEnd> {
   const { host } = node;
   const { clock, random } = host;
@@ -25,7 +25,7 @@ export async function runConfigured(node: TalosNode, config: NodeConfig, power: 
   const stop = new AbortController();
   const signal = AbortSignal.any([power, stop.signal]);
   const isControlPlane = config.type === 'controlplane';
-  // How STATE is encrypted; not at all.
+  // META key 9 holds the STATE encryption config: none.
   if (node.meta?.has(9) === false) node.writeMeta((meta) => meta.set(9, Buffer.from('null')));
   const boot = new Sequence(node.events, 'boot').go([...phases.findDisk, ...phases.boot]);
   await clock.sleep(random.around(pace.startServices), signal);
@@ -53,7 +53,10 @@ export async function runConfigured(node: TalosNode, config: NodeConfig, power: 
   return isPrepared ? action.end : 'kexec';
 }
 
-/** What an action does while services run. False when that failed: then the node only reboots. */
+/**
+ * Runs the part of a power action that precedes stopping services. Returns false if it fails; the node then only
+ * reboots.
+ */
 async function prepare(node: TalosNode, action: PowerAction, power: AbortSignal): Promise<boolean> {
   const { clock, random } = node.host;
   const { sequence, actorId, stage } = action;
@@ -73,7 +76,7 @@ async function prepare(node: TalosNode, action: PowerAction, power: AbortSignal)
   }
 }
 
-/** apid, and trustd on a control plane. A worker keeps asking for its certificate until a trustd gives it one. */
+/** Runs apid, and trustd on a control plane. A worker retries until a trustd signs its certificate. */
 async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
   const { clock, random, fabric } = node.host;
   let trustdDown: (() => void) | undefined;
@@ -85,7 +88,7 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
   const trustd = config.type === 'controlplane' ? startTrustd() : Promise.resolve();
   try {
     node.setService('apid', 'Preparing', 'Running pre state', false);
-    // Of two machines with one address the first keeps it.
+    // If two machines have the same address, the first keeps it.
     const listen = () =>
       listenConfigured(node, config).catch((thrown: unknown) => {
         if ((thrown as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw thrown;
@@ -97,7 +100,8 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
       listener = await listen();
     }
     node.setService('apid', 'Running', 'Health check successful', true);
-    // What Talos takes on while it runs may cut it off; all else of the node goes on as if nobody missed the network.
+    // A config applied at runtime may take the link down. Only the API is affected; the rest of the simulated node
+    // keeps running.
     while (!signal.aborted) {
       if (node.isCutOff) {
         await listener?.close();
@@ -112,7 +116,7 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
   }
 }
 
-/** Keeps MachineStatus true: `booting` until the services are up, and what is still missing after that. */
+/** Updates MachineStatus: the stage, `booting` until the services are up, and the unmet conditions. */
 async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence, signal: AbortSignal): Promise<void> {
   const { clock, time } = node.host;
   const required = config.type === 'controlplane' ? ['apid', 'etcd', 'kubelet', 'trustd'] : ['apid', 'kubelet'];
@@ -126,17 +130,17 @@ async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence,
     if (time.onlyServer !== undefined && node.config?.text.includes(time.onlyServer) === true) time.isInSync = true;
     const unmet = [
       ...(time.isInSync ? [] : [{ name: 'time', reason: 'time is not synced' }]),
-      // A probe counts from the moment at which a config brings it.
+      // A probe counts as soon as a config adds it.
       ...((node.config ?? config).isConnected ? [] : [{ name: 'network', reason: 'waiting on: connectivity' }]),
       ...(down.length === 0 ? [] : [{ name: 'services', reason: down.join(', ') }]),
       ...(isReadyInKubernetes(node, config)
         ? []
         : [{ name: 'nodeReady', reason: `node "${node.hostname}" status is not ready` }]),
     ];
-    // Once it has been running, a service that fails does not make it boot again.
+    // Once running, the stage does not return to booting when a service fails.
     const stage = down.length === 0 || node.stage === 'running' ? 'running' : 'booting';
     const now = JSON.stringify([stage, unmet]);
-    // An action that takes the node down has a stage of its own.
+    // A power action sets its own stage.
     if (now !== shown && (node.stage === 'booting' || node.stage === 'running')) {
       if (stage === 'running' && node.stage === 'booting') boot.end();
       node.change({ stage, unmet });
@@ -147,7 +151,7 @@ async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence,
   }
 }
 
-/** An upgrade that came up does not fall back any more. */
+/** Removes the upgrade fallback once the node is running and ready. */
 function prove(node: TalosNode): void {
   const isReady = node.stage === 'running' && node.unmet.length === 0;
   if (isReady && node.meta?.has(fallbackKey) === true) node.writeMeta((meta) => meta.delete(fallbackKey));

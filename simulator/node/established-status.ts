@@ -1,6 +1,6 @@
 import { dig, type KubeObject } from '../../cluster/kube/kube-object.ts';
 
-/** What the API server says of a CustomResourceDefinition whose kind it serves. */
+/** The status of an Established CustomResourceDefinition. */
 export function establishedStatus(definition: KubeObject, now: string): object {
   const condition = (type: string, reason: string, message: string) => ({
     ...{ type, status: 'True', reason, message, lastTransitionTime: now },

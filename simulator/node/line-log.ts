@@ -1,6 +1,6 @@
 import type { MessageQueue } from '../network/message-queue.ts';
 
-/** Lines that somebody may read from the beginning, or from now on. */
+/** An append-only log that can be tailed and followed. */
 export class LineLog {
   readonly #lines: string[] = [];
   readonly #listeners = new Set<(line: string) => void>();
@@ -10,12 +10,12 @@ export class LineLog {
     for (const listener of this.#listeners) listener(line);
   }
 
-  /** The last of what was written so far; negative: all of it. */
+  /** The last `count` lines, or all lines if `count` is negative. */
   last(count: number): readonly string[] {
     return count < 0 ? this.#lines : this.#lines.slice(this.#lines.length - Math.min(count, this.#lines.length));
   }
 
-  /** Puts every further line into the queue until the returned function is called. */
+  /** Adds every new line to the queue until the returned function is called. */
   follow(queue: MessageQueue<string>): () => void {
     const listener = (line: string) => queue.put(line);
     this.#listeners.add(listener);

@@ -16,7 +16,7 @@ import { isSince } from './talos-release.ts';
 
 const task = 'runningMaintenance';
 
-/** Waits for a config on the leased address, for anybody who comes, and then installs. */
+/** Maintenance mode: accepts a config from any client on the leased address, then installs. */
 export async function runMaintenance(node: TalosNode, initialize: Sequence, signal: AbortSignal): Promise<BootEnd> {
   const { host } = node;
   const { clock } = host;
@@ -36,7 +36,7 @@ export async function runMaintenance(node: TalosNode, initialize: Sequence, sign
     return identity;
   };
   const listener = await listenTalos(node, { address: node.address, identity: await newIdentity() });
-  // A new key with each certificate: within one boot the fingerprint changes.
+  // Each certificate has a new key, so the fingerprint can change within one boot.
   node.renewCertificate = async () => listener.renew(await newIdentity());
   const config = await Promise.race([node.accepted, aborted(signal)]);
   if (config !== undefined) {
@@ -50,8 +50,8 @@ export async function runMaintenance(node: TalosNode, initialize: Sequence, sign
 }
 
 /**
- * The install sequence. The config is in memory only until the disk is written, so that a failure ends in maintenance
- * mode again. From Talos 1.13 on a control plane answers meanwhile, on its new address and to holders of the keys.
+ * The install sequence. The config is only in memory until the disk is written, so a failure returns to maintenance
+ * mode. From Talos 1.13 on, a control plane serves its authenticated API on the new address during the install.
  */
 async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<BootEnd> {
   const { host } = node;
@@ -61,7 +61,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
   const answersMeanwhile = config.type === 'controlplane' && isSince(node.version, 13);
   const listener = answersMeanwhile ? await listenConfigured(node, config) : undefined;
   const sequence = new Sequence(node.events, 'install');
-  /** A fatal error: Talos says why, waits, and resets the machine. The log is gone with this boot. */
+  /** Handles a fatal error as Talos does: logs it, waits and resets the machine, which loses the log. */
   const fail = async (reason: string): Promise<BootEnd> => {
     node.say(`task install (1/1): failed: ${reason}`);
     node.say('install sequence: failed');
@@ -76,7 +76,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
       return await bootInstalled(node, config, signal);
     }
     sequence.go(phases.install);
-    // Without an install disk a machine of 1.14 waits for LifecycleService.Install.
+    // Without an install disk, Talos 1.14 waits for LifecycleService.Install.
     if (config.install === undefined) {
       await aborted(signal);
       return 'off';
@@ -107,8 +107,9 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
 }
 
 /**
- * Where Talos has found META it takes the machine for installed and writes no disk: it keeps the config and goes on to boot. When
- * that partition was wiped since, there is no system disk, and the boot waits for one until somebody reboots the machine.
+ * If Talos has found META, it considers the machine installed: it saves the config and boots without writing the disk.
+ * If the partition has since been wiped, there is no system disk and the boot waits for one until the machine is
+ * rebooted.
  */
 async function bootInstalled(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<BootEnd> {
   const install = node.systemDisk?.install;

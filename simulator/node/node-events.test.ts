@@ -10,7 +10,7 @@ const nothing: EventsWish = { tailEvents: 0, tailId: '', tailSeconds: 0, withAct
 
 function started() {
   const events = new NodeEvents({ clock: new VirtualClock(), random: seededRandom('events') });
-  /** The ids that come first, without the hello. */
+  /** The IDs of the replayed events, without the initial empty event. */
   const tail = async (wish: Partial<EventsWish>) => {
     const queue = new MessageQueue<Event>();
     events.follow({ ...nothing, ...wish }, queue)();
@@ -25,8 +25,8 @@ function started() {
   return { events, tail, publish };
 }
 
-describe('the events of a boot', () => {
-  it('keeps the last thousand, under ids that grow', async () => {
+describe('the event stream of a boot', () => {
+  it('keeps the last 1000 events, with increasing IDs', async () => {
     const { tail, publish } = started();
     publish(1002);
     const all = await tail({ tailEvents: -1 });
@@ -38,7 +38,7 @@ describe('the events of a boot', () => {
     expect(await tail({})).toEqual([]);
   });
 
-  it('has ids that grow from one boot to the next, also within a second', async () => {
+  it('has increasing IDs across boots, even within one second', async () => {
     const clock = new VirtualClock();
     const ids: string[] = [];
     for (const boot of Array.from({ length: 20 }, (_, at) => at)) {
@@ -55,7 +55,7 @@ describe('the events of a boot', () => {
     expect(new Set(ids).size).toBe(20);
   });
 
-  it('goes on with what happens, of one actor if that is wanted', async () => {
+  it('streams new events, optionally filtered by actor', async () => {
     const { events, publish } = started();
     publish(1, 'other');
     const queue = new MessageQueue<Event>();

@@ -8,15 +8,15 @@ import type { SeededRandom } from '../seeded-random.ts';
 const capacity = 1000;
 
 export interface EventsWish {
-  /** How many of the kept events come first; negative: all of them. */
+  /** How many past events to replay; negative for all. */
   readonly tailEvents: number;
-  /** Begin after the event with this id. */
+  /** Start after the event with this ID. */
   readonly tailId: string;
   readonly tailSeconds: number;
   readonly withActorId: string;
 }
 
-/** The events of one boot. They are gone with it. */
+/** The Talos event stream of one boot. Events are lost on reboot. */
 export class NodeEvents {
   readonly #clock: Clock;
   readonly #random: SeededRandom;
@@ -31,7 +31,7 @@ export class NodeEvents {
     this.#origin = random.uint64() & 0x3fff_ffffn;
   }
 
-  /** Marks what one call causes. */
+  /** A new actor ID, which marks the events that one API call causes. */
   newActor(): string {
     const hex = Buffer.from(this.#random.bytes(16)).toString('hex');
     return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
@@ -49,7 +49,10 @@ export class NodeEvents {
     for (const listener of this.#listeners) listener(event);
   }
 
-  /** The hello, then what is kept as far as it is wanted, then everything that happens until the queue's owner leaves. */
+  /**
+   * Queues an initial empty event, the requested past events, and then new events until the returned function is
+   * called.
+   */
   follow(wish: EventsWish, queue: MessageQueue<Event>): () => void {
     const isWanted = ({ actorId }: Event) => wish.withActorId === '' || actorId === wish.withActorId;
     queue.put(create(EventSchema, { data: {} }));
@@ -72,8 +75,9 @@ export class NodeEvents {
   }
 
   /**
-   * An xid: 12 bytes (seconds, who, a counter) in 20 characters that sort as the bytes do. Clients go on after a reboot with what
-   * follows the last id that they have seen; here a reboot may be over within the second, so "who" begins with its milliseconds.
+   * An xid: 12 bytes (seconds, origin, counter) in 20 characters that sort like the bytes. Clients resume after a
+   * reboot from the last ID they saw. A simulated reboot can take less than a second, so the origin starts with the
+   * milliseconds.
    */
   #newId(at: number): string {
     const seconds = BigInt(Math.floor(at / 1000)) & 0xffff_ffffn;

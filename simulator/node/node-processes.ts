@@ -1,14 +1,14 @@
 import type { TalosNode } from './talos-node.ts';
 
-/** What runs on a node, as its processes, containers and sockets show it. */
+/** A process on a node, as the process, container and socket listings report it. */
 export interface NodeProcess {
   readonly pid: number;
-  /** Of the service. */
+  /** The service name. */
   readonly name: string;
   readonly executable: string;
-  /** Of the container in which it runs; absent for one that runs without. */
+  /** The container image; absent for a service that runs on the host. */
   readonly image?: string;
-  /** TCP, on which it listens. */
+  /** Listening TCP ports. */
   readonly ports: readonly number[];
   readonly memoryBytes: number;
 }
@@ -41,7 +41,7 @@ const programs: Readonly<Record<string, Program>> = {
   },
 };
 
-/** The processes of the services that run now; the first is that of Talos itself, with PID 1. */
+/** The processes of the running services. The first is machined, with PID 1. */
 export function processesOf(node: TalosNode): readonly NodeProcess[] {
   return Object.entries(programs)
     .filter(([name]) => node.services.get(name)?.state === 'Running')

@@ -9,10 +9,13 @@ const ended = (output: object | string): ProgramResult => ({
 });
 const failed = (errors: string): ProgramResult => ({ exitCode: 1, output: '', errors });
 
-/** As `wipefs` names what Talos names otherwise. */
+/** `wipefs` names for the signatures that Talos names differently. */
 const signatureNames: Readonly<Record<string, string>> = { 'lvm2-pv': 'LVM2_member', zfs: 'zfs_member' };
 
-/** What the programs that the node agent calls find on the disks of a simulated machine, in the form that was recorded (test/recorded/node). */
+/**
+ * Simulates the programs that the node agent runs on a machine's disks, in the recorded output format
+ * (test/recorded/node).
+ */
 export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
   const onDisk = (path: string) => disks.find(({ hardware }) => hardware.path === path);
   const programs: Readonly<Record<string, (args: readonly string[]) => ProgramResult>> = {
@@ -67,7 +70,7 @@ export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
 }
 
 const numberOf = ({ hardware }: SimDisk) => `259:${hardware.name.charCodeAt(4) || hardware.name.charCodeAt(2)}`;
-/** What the device mapper calls the one volume that a volume group has on a disk. */
+/** The device mapper name of a volume group's single volume on a disk. */
 const volumeOn = ({ group = '', hardware }: SimDisk) => `${group}-${hardware.name}`;
 const nothing = { model: null, serial: null, wwn: null };
 

@@ -1,6 +1,9 @@
 import type { SimDisk } from '../disk/sim-disk.ts';
 
-/** What the programs that make and change pools do to simulated disks, and print. test/kernel runs the real ones. */
+/**
+ * Simulates the LVM and ZFS commands that create and change pools, and returns their output. test/kernel runs the real
+ * ones.
+ */
 export function runPoolProgram(disks: readonly SimDisk[], [program = '', ...all]: readonly string[]): string {
   const args = all[0] === '--config' ? all.slice(2) : all;
   const named = disks.filter(({ hardware }) => args.includes(hardware.path));

@@ -9,8 +9,8 @@ import type { BootEnd, BootFrom, TalosHost } from './talos-host.ts';
 import { TalosNode } from './talos-node.ts';
 
 /**
- * One boot of Talos. A disk with a config on its STATE partition is continued, also when the kernel came over the
- * network; without one the node waits in maintenance mode.
+ * Runs one boot of Talos. A config on a disk's STATE partition is used even after a network boot; without one the node
+ * enters maintenance mode.
  */
 export async function runTalos(
   host: TalosHost,
@@ -59,7 +59,7 @@ export async function runTalos(
   }
 }
 
-/** What keeps this boot from getting up, and how it ends then; `undefined` when nothing does. */
+/** Applies any injected boot fault and returns how the boot ends; `undefined` if it proceeds normally. */
 async function bootFault(
   host: TalosHost,
   { boot, meta }: TalosInstall,

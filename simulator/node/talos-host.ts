@@ -7,24 +7,24 @@ import type { SeededRandom } from '../seeded-random.ts';
 import type { MachineCounters } from '../statistics.ts';
 import type { MachineTime } from '../time/machine-time.ts';
 
-/** The machine as the Talos that runs on it sees it. */
+/** The machine that a simulated Talos runs on. */
 export interface TalosHost {
   readonly machine: MachineScenario;
   readonly disks: readonly SimDisk[];
   readonly prefixLength: number;
-  /** The machine's own: what it says may be wrong. */
+  /** The machine's own clock, which may be skewed. */
   readonly clock: Clock;
   readonly time: MachineTime;
   readonly random: SeededRandom;
   readonly fabric: ClusterFabric;
   readonly counters: MachineCounters;
-  /** See scenario.ts. */
+  /** See `RackScenario`. */
   readonly fluxBringsPodNetwork: boolean;
-  /** Asks for an address by DHCP until it has one; `undefined` when the signal ended that. */
+  /** Retries DHCP until it has an address; `undefined` if the signal aborts first. */
   lease(signal: AbortSignal): Promise<string | undefined>;
-  /** Takes a line that is written on its serial console. */
+  /** Writes a line to the serial console. */
   readonly console: (line: string) => void;
-  /** Whether a fault that happens a limited number of times happens now. */
+  /** Whether a limited fault triggers now. Consumes one occurrence. */
   strikes(fault: LimitedFault): boolean;
 }
 
@@ -42,7 +42,7 @@ export const limitedFaults = [
 ] as const;
 export type LimitedFault = (typeof limitedFaults)[number];
 
-/** In Talos' words of MachineStatus. */
+/** The stages of the Talos MachineStatus. */
 export type Stage =
   | 'booting'
   | 'installing'
@@ -56,42 +56,42 @@ export type Stage =
 export interface ServiceState {
   readonly id: string;
   readonly state: string;
-  /** `undefined`: it has no health check. */
+  /** `undefined`: the service has no health check. */
   readonly healthy: boolean | undefined;
   readonly message: string;
   readonly since: Date;
 }
 
-/** What a node is at the moment; everything that it shows over its API comes from here. */
+/** The current state of a node, from which all its API responses are derived. */
 export interface NodeFacts {
-  /** What the API demands of its callers: nothing, or a client certificate. */
+  /** A configured node requires a client certificate. */
   readonly isConfigured: boolean;
   readonly stage: Stage;
   readonly config: NodeConfig | undefined;
-  /** Of its one link. */
+  /** Addresses of the node's single link. */
   readonly cidrs: readonly string[];
   readonly unmet: readonly { readonly name: string; readonly reason: string }[];
   readonly etcdMemberId: bigint | undefined;
-  /** The shared address, while it is on its link. */
+  /** The VIP, while this node holds it. */
   readonly heldVip?: string | undefined;
-  /** Whether each static pod of the control plane is ready, by name. Talos makes them once etcd is healthy: none before that. */
+  /** Readiness of each control plane static pod, by name. Empty until etcd is healthy, when Talos creates them. */
   readonly staticPods: Readonly<Record<string, boolean>>;
 }
 
 export interface NodeView extends NodeFacts {
   readonly host: TalosHost;
-  /** Of the running system: the UKI's while it is booted from the network, the installer's after that. */
+  /** The running Talos version: the UKI's after a network boot, otherwise the installed one. */
   readonly version: string;
   readonly hostname: string;
   readonly services: ReadonlyMap<string, ServiceState>;
   readonly bootedEntry: string | undefined;
-  /** The config that was written to the disk in this boot. */
+  /** The config that was persisted to disk during this boot. */
   readonly kept: string | undefined;
   readonly meta: ReadonlyMap<number, Uint8Array> | undefined;
 }
 
-/** What started Talos: firmware with a file from the network or from the disk, or the Talos before it. */
+/** How Talos was started: by firmware from the network or the disk, or by kexec. */
 export type BootFrom = 'network' | 'disk' | 'kexec';
 
-/** How a boot of Talos ended: by kexec into what is on the disk, by a reset through firmware, or without power. */
+/** How a boot ended: kexec into the installed system, a reset through firmware, or power off. */
 export type BootEnd = 'kexec' | 'reset' | 'off';

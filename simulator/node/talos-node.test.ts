@@ -15,7 +15,7 @@ import { etcdOnVip, type LoneNode, startLoneNode } from '../lone-node.fixture.ts
 
 const text = async (pieces: AsyncIterable<Uint8Array>) => Buffer.concat(await Array.fromAsync(pieces)).toString();
 
-describe('the Talos of a simulated machine', () => {
+describe('a simulated Talos node', () => {
   const open: { close(): unknown }[] = [];
   afterEach(async () => {
     for (const one of open.splice(0)) await one.close();
@@ -33,7 +33,7 @@ describe('the Talos of a simulated machine', () => {
     open.unshift(client);
     return client;
   };
-  /** What happens from the beginning of the boot to the event that is waited for. */
+  /** Collects events from the start of the boot up to the awaited one. */
   const until = async (client: TalosClient, isLast: (event: TalosEvent) => boolean, actorId = '') => {
     const events: TalosEvent[] = [];
     for await (const event of client.events({ past: 'all', actorId })) {
@@ -43,7 +43,7 @@ describe('the Talos of a simulated machine', () => {
     return events;
   };
 
-  it('takes a new key in maintenance mode, so that its fingerprint changes within one boot, and names each', async () => {
+  it('renews its key in maintenance mode within one boot, and logs each fingerprint', async () => {
     const lone = await start({ isInstalled: false });
     const at = { address: lone.address };
     const { fingerprint: before } = await probeCertificate(at);
@@ -55,8 +55,8 @@ describe('the Talos of a simulated machine', () => {
     expect(lone.node.kernelLog.last(-1).flatMap((line) => issued.exec(line)?.[1] ?? [])).toEqual([before, after]);
   });
 
-  it('says by an event alone that an action will not run because another one holds it', async () => {
-    // Slow enough for the first to be still there when the second gives up.
+  it('reports only by an event that an action is locked out by another', async () => {
+    // Slow enough that the first action is still running when the second times out.
     const lone = await start({ isInstalled: true, speed: 20 });
     const client = connect(lone, true);
     const held = Promise.withResolvers<undefined>();
@@ -88,7 +88,7 @@ describe('the Talos of a simulated machine', () => {
     expect((await next).stage).toBe('booting');
   });
 
-  it('tells on a control plane of 1.13 why an install failed, and has forgotten it with the next boot', async () => {
+  it('reports a failed install on a 1.13 control plane, and loses that log on reboot', async () => {
     const lone = await start({ isInstalled: false, speed: 5 });
     lone.inflict('install-fails', 1);
     const next = lone.nextBoot();
@@ -118,7 +118,7 @@ describe('the Talos of a simulated machine', () => {
     expect(lone.disks[0]?.install).toBeUndefined();
   });
 
-  it("does not find Talos' own installer for 1.14, which was never published, and installs nothing", async () => {
+  it('fails to install from the plain 1.14 installer image, which was never published', async () => {
     const lone = await start({ isInstalled: false, talosVersion: 'v1.14.1' });
     const config = lone.config.replace(/factory\.talos\.dev\S+:v1\.14\.1/, 'ghcr.io/siderolabs/installer:v1.14.1');
     expect(config).not.toBe(lone.config);
@@ -128,7 +128,7 @@ describe('the Talos of a simulated machine', () => {
     expect(lone.disks[0]?.install).toBeUndefined();
   });
 
-  it('keeps META after an installer that failed: its disk is in use, and the next config installs nothing', async () => {
+  it('keeps META after a failed installer, so the disk is in use and the next config installs nothing', async () => {
     const lone = await start({ isInstalled: false });
     lone.inflict('installer-fails', 1);
     const next = lone.nextBoot();
@@ -154,7 +154,7 @@ describe('the Talos of a simulated machine', () => {
     expect((await after).meta).toBeUndefined();
   });
 
-  it('goes on without an install when it finds META and its partition: the disk is written once', async () => {
+  it('skips the install when META and its partition exist, so the disk is written once', async () => {
     const lone = await start({ isInstalled: false });
     lone.inflict('installer-fails', 1);
     const next = lone.nextBoot();
@@ -170,11 +170,11 @@ describe('the Talos of a simulated machine', () => {
     { talosVersion: 'v1.12.11', kept: true },
     { talosVersion: 'v1.13.9', kept: false },
   ])(
-    'installs by a trial in maintenance mode; with $talosVersion the config is kept: $kept',
+    'installs from a try-mode config in maintenance mode; $talosVersion keeps the config: $kept',
     async ({ talosVersion, kept }) => {
       const lone = await start({ isInstalled: false, talosVersion });
       const next = lone.nextBoot();
-      // Our client refuses to ask for it.
+      // The Rackwright client refuses to send this request.
       const request = { data: Buffer.from(lone.config), mode: Mode.TRY };
       takeConfig(lone.node, create(ApplyConfigurationRequestSchema, request)).takeEffect();
       await next;
@@ -183,7 +183,7 @@ describe('the Talos of a simulated machine', () => {
     },
   );
 
-  it('decides by what changed whether a config needs a reboot, and takes no other until then', async () => {
+  it('reboots only for changes that need it, and refuses another config until then', async () => {
     const lone = await start({ isInstalled: true, speed: 5 });
     const client = connect(lone, true);
     const apply = (config: string, mode: 'AUTO' | 'NO_REBOOT' | 'REBOOT') =>
@@ -201,12 +201,12 @@ describe('the Talos of a simulated machine', () => {
     expect(lone.disks[0]?.install?.config).toBe(deep);
   });
 
-  it('takes a config back that nobody has confirmed, and does not answer while that has its link down', async () => {
+  it('rolls back an unconfirmed try-mode config, and is unreachable while it has the link down', async () => {
     const lone = await start({ isInstalled: true });
     const client = connect(lone, true);
     const cut = lone.config.replace('up: true', 'up: false');
     expect(cut).not.toBe(lone.config);
-    // The answer may be cut off, too.
+    // The response may be lost too.
     const asked = client.applyConfiguration({ config: cut, mode: 'TRY' }).catch(() => undefined);
     while (!lone.node.isCutOff) await lone.node.linkChanged;
     await lone.node.linkChanged;
@@ -219,11 +219,11 @@ describe('the Talos of a simulated machine', () => {
   });
 
   it.each([
-    { talosVersion: 'v1.13.9', says: 'a dry run ends a trial', survives: false, goesBackTo: 'first' },
-    { talosVersion: 'v1.14.2', says: 'a dry run ends no trial', survives: true, goesBackTo: 'first' },
+    { talosVersion: 'v1.13.9', says: 'a dry run cancels the try-mode rollback', survives: false, goesBackTo: 'first' },
+    { talosVersion: 'v1.14.2', says: 'a dry run does not cancel the try-mode rollback', survives: true, goesBackTo: 'first' },
     {
       talosVersion: 'v1.14.3',
-      says: 'a second trial goes back to what was before both',
+      says: 'a second try rolls back to the config from before both',
       survives: true,
       goesBackTo: '',
     },
@@ -239,7 +239,7 @@ describe('the Talos of a simulated machine', () => {
     expect(lone.node.trial?.before.text).toBe(named(goesBackTo));
   });
 
-  it('never reboots for a config with 1.14, nor lets anybody ask for it', async () => {
+  it('never reboots for a config on 1.14, and rejects the reboot mode', async () => {
     const lone = await start({ isInstalled: true, talosVersion: 'v1.14.0' });
     const client = connect(lone, true);
     const deep = lone.config.replace('diskQuotaSupport: true', 'diskQuotaSupport: false');
@@ -249,7 +249,7 @@ describe('the Talos of a simulated machine', () => {
     expect(await client.applyConfiguration({ config: deep, mode: 'AUTO' })).toMatchObject({ mode: 'NO_REBOOT' });
   });
 
-  it('starts the system before an upgrade again when the new one does not come up', async () => {
+  it('falls back to the previous version when an upgrade fails to boot', async () => {
     const lone = await start({ isInstalled: true });
     const client = connect(lone, true);
     lone.inflict('upgrade-panics', 1);
@@ -259,7 +259,7 @@ describe('the Talos of a simulated machine', () => {
     expect(lone.disks[0]?.install?.boot.next).toBe('Talos-v1.13.9.efi');
   });
 
-  it('leaves its disks alone when a graceful reset cannot leave etcd', async () => {
+  it('does not wipe its disks when a graceful reset cannot leave etcd', async () => {
     const lone = await start({ isInstalled: true, patch: etcdOnVip });
     const client = connect(lone, true);
     await client.bootstrap();

@@ -19,7 +19,7 @@ import { LineLog } from './line-log.ts';
 import { NodeEvents } from './node-events.ts';
 import type { NodeFacts, NodeView, ServiceState, Stage, TalosHost } from './talos-host.ts';
 
-/** One boot of Talos: what it knows and shows from the start of the kernel to the next reboot. */
+/** The state of one Talos boot, from kernel start to the next reboot. */
 export class TalosNode implements NodeView {
   readonly host: TalosHost;
   readonly version: string;
@@ -38,7 +38,7 @@ export class TalosNode implements NodeView {
   /** Logical volumes, as the device mapper names them. */
   readonly mappedDevices: string[] = [];
   heldVip: string | undefined;
-  /** Nothing from outside reaches it at the shared address, until the reboot. */
+  /** The node is unreachable on the VIP until it reboots. */
   isDeafOnVip = false;
   isEtcdCutOff = false;
   staticPods: NodeFacts['staticPods'] = {};
@@ -47,26 +47,26 @@ export class TalosNode implements NodeView {
   readonly events: NodeEvents;
   readonly kernelLog = new LineLog();
   readonly logs = new Map<string, LineLog>();
-  /** References by containerd instance. */
+  /** Image digests, keyed by containerd instance and reference. */
   readonly images = new Map<string, string>();
-  /** In maintenance mode a config may be given in a way that leaves no trace on the disk. */
+  /** The config was applied in try mode during maintenance, and is not persisted. */
   isOnTrial = false;
-  /** Boot entry that it was started from; `undefined` when it came over the network. */
+  /** The boot entry that was started; `undefined` after a network boot. */
   readonly bootedEntry: string | undefined;
   /**
-   * The META partition as this boot knows it: what is on it by key. Once Talos has found it, it is there until the reboot,
-   * whatever happens to the disk.
+   * This boot's copy of the META partition, by key. Once Talos has found META, it keeps it until the reboot, whatever
+   * happens to the disk.
    */
   meta: ReadonlyMap<number, Uint8Array> | undefined;
-  /** The Kubernetes API has told it where etcd is; it knows that until the reboot. */
+  /** The node has learned the etcd endpoints from the Kubernetes API, and keeps them until the reboot. */
   knowsMembers = false;
-  /** The config that was written to the disk in this boot. */
+  /** The config that was persisted to disk during this boot. */
   kept: string | undefined;
-  /** A config is in use that goes back to another one; aborting it leaves all as it is. */
+  /** A pending try-mode rollback to `before`. Aborting the timer keeps the current config. */
   trial: { readonly before: NodeConfig; readonly timer: AbortController } | undefined;
-  /** A config was taken that waits for the reboot. */
+  /** An accepted config is waiting for its reboot. */
   isRebootDue = false;
-  /** What it does twice a day, and whenever its address changes or its clock jumps. */
+  /** Renews the API certificate. Talos does so twice a day, and when its address changes or its clock jumps. */
   renewCertificate: () => Promise<void> = () => Promise.resolve();
   readonly #accepted = Promise.withResolvers<NodeConfig>();
   readonly #action = Promise.withResolvers<PowerAction>();
@@ -101,7 +101,7 @@ export class TalosNode implements NodeView {
     return this.host.disks.find((disk) => disk.install !== undefined);
   }
 
-  /** What Talos does with each change of META: it writes all that it knows, over whatever an installer has put there. */
+  /** Changes META. Talos writes its whole in-memory copy, overwriting anything that an installer has stored. */
   writeMeta(change: (meta: Map<number, Uint8Array>) => void): void {
     const meta = new Map(this.meta);
     change(meta);
@@ -111,12 +111,12 @@ export class TalosNode implements NodeView {
     this.change({});
   }
 
-  /** Resolves when a config was given to it in maintenance mode. */
+  /** Resolves when a config is applied in maintenance mode. */
   get accepted(): Promise<NodeConfig> {
     return this.#accepted.promise;
   }
 
-  /** Resolves when something that takes the node down was asked for and taken on. */
+  /** Resolves when a power action is accepted. */
   get action(): Promise<PowerAction> {
     return this.#action.promise;
   }
@@ -126,8 +126,9 @@ export class TalosNode implements NodeView {
   }
 
   /**
-   * Takes the action on. When another one holds the node only an event says that this one will not run; each takes over from
-   * a boot that is not complete, a shutdown because its call asks for that (`WithTakeover` in v1alpha1_server.go of Talos v1.14.1).
+   * Starts a power action. If another one is running, only a LOCKED event reports that this one will not. Any action
+   * takes over from an incomplete boot; a shutdown does because its call requests it (`WithTakeover` in
+   * v1alpha1_server.go of Talos v1.14.1).
    */
   act(action: PowerAction): void {
     if (!this.#isHeld) {
@@ -142,7 +143,7 @@ export class TalosNode implements NodeView {
       .then(() => this.events.publish(SequenceEventSchema, { sequence, action: SequenceAction.NOOP, error }, actorId));
   }
 
-  /** A line of the kernel log, where Talos writes too, and of the console. */
+  /** Writes a Talos log line to the kernel log and the serial console. */
   say(text: string): void {
     const { clock } = this.host;
     this.kernelLog.write(`user: warning: [${clock.now().toISOString()}]: [talos] ${text}`);
@@ -150,17 +151,17 @@ export class TalosNode implements NodeView {
     this.host.console(`[${uptime.toFixed(6).padStart(12)}] [talos] ${text}`);
   }
 
-  /** Whether the config in use takes its one link down. */
+  /** Whether the active config takes the node's only link down. */
   get isCutOff(): boolean {
     return this.config?.linksDown.includes(this.host.machine.link) === true;
   }
 
-  /** Resolves when that is otherwise than now. */
+  /** Resolves when `isCutOff` changes. */
   get linkChanged(): Promise<undefined> {
     return this.#linkChange.promise;
   }
 
-  /** Every change of what the node is goes through here, so that those who watch see it. */
+  /** Applies a state change. All changes go through here so that resource watches and events see them. */
   change(facts: Partial<NodeFacts>): void {
     const wasCutOff = this.isCutOff;
     Object.assign(this, facts);

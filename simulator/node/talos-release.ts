@@ -1,7 +1,7 @@
-/** The minor of a Talos release: 13 of `v1.13.9`. A setting of each simulated machine, and what tells the releases apart. */
+/** The minor version of a Talos release: 13 for `v1.13.9`. */
 export const talosMinor = (version: string): number => Number(/^v1\.(\d+)/.exec(version)?.[1] ?? Number.NaN);
 
-/** Whether this release is of that minor or a later one; with `patch`, that one of the minor or a later one. */
+/** Whether `version` is at least v1.`minor`.`patch`. */
 export const isSince = (version: string, minor: number, patch = 0): boolean =>
   talosMinor(version) > minor || (talosMinor(version) === minor && patchOf(version) >= patch);
 

@@ -1,7 +1,7 @@
 import type { NodeView } from '../node/talos-host.ts';
 import { type NodeResource, resource } from './node-resource.ts';
 
-/** What was booted, and what Talos has read from META. Without an installation there is neither. */
+/** The booted entry and the META keys. An uninstalled machine has neither. */
 export const bootResources = ({ bootedEntry, meta }: NodeView): readonly NodeResource[] => [
   ...(bootedEntry === undefined
     ? []

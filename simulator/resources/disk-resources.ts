@@ -1,7 +1,7 @@
 import type { SimDisk } from '../disk/sim-disk.ts';
 import { type NodeResource, resource } from './node-resource.ts';
 
-/** The disks, what is found on them, and a loop device such as Talos has for its root file system. */
+/** Resources for the disks and their contents, plus the loop device of the Talos root file system. */
 export function diskResources(disks: readonly SimDisk[]): NodeResource[] {
   return [
     ...disks.map((disk) => resource('runtime', 'Disks.block.talos.dev', disk.hardware.name, diskSpec(disk))),
@@ -42,7 +42,7 @@ function diskSpec({ hardware }: SimDisk): object {
   };
 }
 
-/** What the kernel has of the disk: itself and its partitions, with whatever is on them. */
+/** The block devices of a disk and its partitions. */
 function blockDevices(disk: SimDisk): NodeResource[] {
   const { name } = disk.hardware;
   const device = (id: string, spec: object) =>
@@ -56,7 +56,7 @@ function blockDevices(disk: SimDisk): NodeResource[] {
   ];
 }
 
-/** The disk itself and its partitions, each with what is found on it; a disk with nothing on it is listed too. */
+/** The discovered volumes of a disk and its partitions. An empty disk is listed too. */
 function volumes(disk: SimDisk): NodeResource[] {
   const { hardware } = disk;
   const whole = disk.signatures.find((signature) => signature.partition === 0);

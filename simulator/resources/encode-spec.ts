@@ -2,10 +2,10 @@ import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { parse } from 'yaml';
 import fieldsOfTypes from './resource-fields.json' with { type: 'json' };
 
-/** Of each resource type: from the YAML key of a field to its number and kind, such as `14 s`. */
+/** Per resource type, the protobuf field number and kind of each YAML key, such as `14 s`. */
 const tables: Readonly<Record<string, Readonly<Record<string, string>>>> = fieldsOfTypes;
 
-/** The words that Talos writes for numbers. A word that is not here stands for 0. */
+/** Enum values by the names that Talos writes in YAML. An unlisted name encodes as 0. */
 const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   stage: {
     ...{ booting: 1, installing: 2, maintenance: 3, running: 4, rebooting: 5 },
@@ -30,8 +30,8 @@ const flags: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 };
 
 /**
- * The protobuf half of a spec, from its YAML half: what Go clients read. A field whose Go type is no scalar, address or
- * word is left out, as is a whole type that nobody needs in this form.
+ * Encodes a YAML spec as the protobuf spec that Go clients read. Fields other than scalars, addresses and enums are
+ * omitted, as are types that no client needs in this form.
  */
 export function encodeSpec(type: string, yaml: string): Uint8Array {
   const table = tables[type];
@@ -104,7 +104,7 @@ function encodeField(writer: BinaryWriter, number: number, kind: string, value: 
   }
 }
 
-/** common.NetIP, and the beginning of common.NetIPPrefix. */
+/** Encodes common.NetIP, which is also the start of common.NetIPPrefix. */
 const addressOf = (ipv4: string) => new BinaryWriter().uint32(10).bytes(Uint8Array.from(ipv4.split('.').map(Number)));
 
 const wordOf = (kind: string, value: unknown): number => words[kind]?.[String(value)] ?? 0;

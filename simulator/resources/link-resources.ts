@@ -1,7 +1,7 @@
 import type { NodeView } from '../node/talos-host.ts';
 import { type NodeResource, resource } from './node-resource.ts';
 
-/** The loopback, the one network card, and a virtual link such as every Talos node has. */
+/** Resources for the loopback, the single NIC, and a virtual link like those on every Talos node. */
 export function linkResources(node: NodeView): NodeResource[] {
   const { machine } = node.host;
   const common = { linkIndex: 0, queueDisc: 'fq_codel', mtu: 1500, port: 'Other', duplex: 'Unknown' };
@@ -17,7 +17,7 @@ export function linkResources(node: NodeView): NodeResource[] {
       flags: 'permanent',
       priority: 0,
     });
-  /** Only what has a carrier knows its duplex. */
+  /** Only a link with a carrier reports its duplex mode. */
   const up = {
     duplex: 'Full',
     operationalState: 'up',

@@ -1,9 +1,9 @@
-/** One COSI resource as a node shows it. */
+/** One COSI resource of a node. */
 export interface NodeResource {
   readonly namespace: string;
   readonly type: string;
   readonly id: string;
-  /** Keys spelled as in Talos' own YAML, which the reply is written in. */
+  /** Keys are spelled as in the YAML that Talos sends. */
   readonly spec: object | string;
 }
 

@@ -7,7 +7,7 @@ import { type NodeResource, resource } from './node-resource.ts';
 import { staticPodResources } from './static-pod-resources.ts';
 import { volumeResources } from './volume-resources.ts';
 
-/** Everything that the node shows right now, keys spelled as in Talos' own YAML. */
+/** All current resources of a node, with keys spelled as in Talos YAML. */
 export function resourcesOf(node: NodeView): readonly NodeResource[] {
   const { machine, disks } = node.host;
   const systemDisk = disks.find((disk) => disk.install !== undefined);
@@ -92,7 +92,7 @@ export function resourcesOf(node: NodeView): readonly NodeResource[] {
   ];
 }
 
-/** Where etcd listens: with subnets in its config not on the shared address. */
+/** The addresses that etcd listens on. With subnets in its config, they exclude the VIP. */
 function etcdSpec({ hostname, cidrs }: NodeView, { cluster }: NodeConfig): NodeResource {
   const addresses = cidrs.slice(0, 1).map((cidr) => cidr.split('/')[0]);
   return resource('etcd', 'EtcdSpecs.etcd.talos.dev', 'etcd', {

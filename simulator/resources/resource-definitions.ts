@@ -17,8 +17,8 @@ const known: Readonly<Record<string, Definition>> = recorded;
 const tables = new Map<string, ResourceTable>();
 
 /**
- * Under which names each type is found, and what a table shows of it: what `talosctl get` asks for first. The same for every
- * node of a version, and for as long as it runs.
+ * The aliases and print columns of each resource type, which `talosctl get` reads first. They are constant for a Talos
+ * version.
  */
 export function resourceDefinitions({ version, host }: NodeView): ResourceTable {
   const table = tables.get(version) ?? new ResourceTable(host.clock);
@@ -44,7 +44,7 @@ function namesOf(type: string): readonly string[] {
   return parts.slice(0, -1).map((_, last) => parts.slice(0, last + 1).join('.'));
 }
 
-/** Of a type that the recorded Talos does not have. */
+/** A default definition for a type that the recorded Talos lacks. */
 function plain(type: string): Definition {
   const displayType = (type.split('.')[0] ?? '').replace(/s$/, '');
   return { displayType, defaultNamespace: 'runtime', aliases: [displayType.toLowerCase()], printColumns: [] };

@@ -10,12 +10,10 @@ export type ResourceChange =
   | { readonly kind: 'created' | 'destroyed'; readonly resource: Resource }
   | { readonly kind: 'updated'; readonly resource: Resource; readonly old: Resource };
 
-/**
- * The resources of one boot with the metadata that COSI keeps of them: when each was made, how often it changed.
- */
+/** The resources of one boot, with their COSI metadata: version and timestamps. */
 export class ResourceTable {
   readonly #resources = new Map<string, Resource>();
-  /** What each was made of, in a form that is quicker to compare than YAML. */
+  /** A serialization of each spec that is faster to compare than YAML. */
   readonly #marks = new Map<string, string>();
   readonly #listeners = new Set<(change: ResourceChange) => void>();
   readonly #clock: Clock;
@@ -41,7 +39,7 @@ export class ResourceTable {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Makes the table show exactly these, and tells the listeners what that changed. */
+  /** Replaces the table's contents and notifies listeners of the differences. */
   show(current: readonly NodeResource[]): void {
     const gone = new Map(this.#resources);
     for (const one of current) {
@@ -87,7 +85,7 @@ interface Encoded {
   readonly protoSpec: Uint8Array;
 }
 
-/** Most of what a machine shows, others show too. */
+/** A shared cache, because most specs are identical across machines. */
 const encodings = new Map<string, Encoded>();
 const longestShared = 600;
 

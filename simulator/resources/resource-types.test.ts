@@ -4,7 +4,7 @@ import { supportedTalosMinors } from '../../core/rack-spec/supported-versions.ts
 import { isSensitive, isServed } from './resource-types.ts';
 
 it.each(supportedTalosMinors)(
-  'a simulated Talos %s has every type that we read, as open as the real one',
+  'simulated Talos %s serves every type that Rackwright reads, with the real sensitivity',
   async (minor) => {
     const url = new URL(`../../../talos/testdata/resources-${minor}.txt`, import.meta.url);
     const real = (await readFile(url, 'utf8')).trimEnd().split('\n');

@@ -8,13 +8,13 @@ const widget: KindInfo = {
 };
 
 describe('ServedKinds', () => {
-  it('knows what every API serves, and nothing that nobody defined', () => {
+  it('serves the built-in kinds and no undefined ones', () => {
     const served = new ServedKinds();
     expect(served.find('v1', 'Node')).toMatchObject({ plural: 'nodes' });
     expect(served.find('example.dev/v1', 'Widget')).toBeUndefined();
   });
 
-  it('serves the kinds of a definition for as long as there is one', () => {
+  it('serves the kinds of a CRD while it exists', () => {
     const served = new ServedKinds();
     const before = served.all.length;
     served.serve('widgets.example.dev', [widget]);

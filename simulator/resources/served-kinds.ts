@@ -1,6 +1,6 @@
 import { apiVersionOf, builtInKinds, type KindInfo } from '../kubernetes/objects/kube-kinds.ts';
 
-/** What an API server serves: the kinds that it was born with, and those that definitions have added. */
+/** The kinds that an API server serves: built-in kinds and those added by CRDs. */
 export class ServedKinds {
   readonly #definitions = new Map<string, readonly KindInfo[]>();
   #all: readonly KindInfo[] = [];
@@ -18,7 +18,7 @@ export class ServedKinds {
     return this.#byName.get(`${apiVersion}/${kind}`);
   }
 
-  /** Those of the definition of that name; `undefined` while they are not served. */
+  /** The kinds of the named CRD; `undefined` while they are not served. */
   of(definition: string): readonly KindInfo[] | undefined {
     return this.#definitions.get(definition);
   }
@@ -34,7 +34,7 @@ export class ServedKinds {
 
   #learn(): void {
     this.#all = [...builtInKinds, ...[...this.#definitions.values()].flat()];
-    // Of two with one name the first is served.
+    // If two kinds have the same name, the first wins.
     this.#byName = new Map(this.#all.toReversed().map((kind) => [`${apiVersionOf(kind)}/${kind.kind}`, kind]));
   }
 }

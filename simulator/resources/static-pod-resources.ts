@@ -2,7 +2,7 @@ import { talosManifests } from '../kubernetes/talos-manifests.ts';
 import type { NodeView } from '../node/talos-host.ts';
 import { type NodeResource, resource } from './node-resource.ts';
 
-/** The control plane as Talos gives it to the kubelet once etcd is healthy, and what the kubelet says of it after that. */
+/** The static pods, their statuses and the bootstrap manifests. They exist once etcd is healthy. */
 export function staticPodResources({ staticPods, config, hostname }: NodeView): readonly NodeResource[] {
   const manifests = config === undefined || Object.keys(staticPods).length === 0 ? {} : talosManifests(config);
   const images: Readonly<Record<string, string>> = config?.staticPods ?? {};

@@ -4,11 +4,11 @@ import { type NodeResource, resource } from './node-resource.ts';
 
 interface Volume {
   readonly id: string;
-  /** `undefined`: its partition was wiped while Talos had it. */
+  /** `undefined`: the partition was wiped while Talos was using it. */
   readonly on: { readonly disk: SimDisk; readonly partition: number } | undefined;
 }
 
-/** The partitions that Talos holds, by name. META stays one until the reboot, also when its disk was wiped. */
+/** The system volumes that Talos is using. META stays in use until the reboot, even if its disk was wiped. */
 export function readyVolumes({ host, isConfigured, meta }: NodeView): readonly Volume[] {
   const held = [...(isConfigured ? ['EPHEMERAL'] : []), ...(meta === undefined ? [] : ['META']), 'STATE'];
   const disk = host.disks.find(({ install }) => install !== undefined);
@@ -19,7 +19,7 @@ export function readyVolumes({ host, isConfigured, meta }: NodeView): readonly V
   });
 }
 
-/** VolumeStatuses: META and STATE are always looked for, EPHEMERAL only with a config. */
+/** VolumeStatuses for META and STATE, and for EPHEMERAL once the node is configured. */
 export function volumeResources(node: NodeView): readonly NodeResource[] {
   const ready = readyVolumes(node);
   return [...(node.isConfigured ? ['EPHEMERAL'] : []), 'META', 'STATE'].map((id) => {

@@ -3,7 +3,7 @@ import { millis } from '../../core/values/millis.ts';
 import { SteppedClock } from './stepped-clock.ts';
 import { systemClock } from './system-clock.ts';
 
-/** The clock of a process that joined a `SharedTime`. The process ends with whoever leads it. */
+/** The clock of a child process that joined a `SharedTime`. The process exits when its parent disconnects. */
 export async function followTime(): Promise<Clock> {
   const clock = new SteppedClock(systemClock);
   const begun = Promise.withResolvers<Clock>();
@@ -11,7 +11,7 @@ export async function followTime(): Promise<Clock> {
     begun.resolve(at === undefined ? systemClock : clock);
     if (at === undefined) return;
     clock.stepTo(millis(at));
-    // Behind the second one lies a whole turn of the event loop, with all that had arrived.
+    // The second callback runs after a full event loop turn, which handles all pending I/O.
     setImmediate(() => setImmediate(say));
   });
   process.once('disconnect', () => process.exit(1));

@@ -13,7 +13,7 @@ import { MachineTime } from './machine-time.ts';
 const hour = 3_600;
 const never = new AbortController().signal;
 
-describe('the time of a simulated machine', () => {
+describe('the clock of a simulated machine', () => {
   const open: { close(): unknown }[] = [];
   afterEach(async () => {
     for (const one of open.splice(0)) await one.close();
@@ -27,7 +27,7 @@ describe('the time of a simulated machine', () => {
     return jumps;
   };
 
-  it('is right without a fault, and stays wrong while no time server answers', async () => {
+  it('is correct without a fault, and stays skewed while no NTP server is reachable', async () => {
     const truth = new VirtualClock();
     const right = new MachineTime(truth, undefined);
     expect([right.isInSync, aheadOf(right, truth), right.serverTime]).toEqual([true, 0, truth.now()]);
@@ -36,7 +36,7 @@ describe('the time of a simulated machine', () => {
     expect([wrong.isInSync, aheadOf(wrong, truth), wrong.serverTime]).toEqual([false, -hour, undefined]);
   });
 
-  it('is set in the boot in which a time server answers, and stays right', async () => {
+  it('is corrected in the boot in which an NTP server responds, and stays correct', async () => {
     const truth = new VirtualClock();
     const time = new MachineTime(truth, { kind: 'clock-skew', seconds: hour, timeServer: { setsInBoot: 2 } });
     expect(await boot(time)).toBe(0);
@@ -46,7 +46,7 @@ describe('the time of a simulated machine', () => {
     expect(await boot(time)).toBe(0);
   });
 
-  it('is as wrong as a time server that is wrong, and in sync', async () => {
+  it('is in sync but skewed when the NTP server is skewed', async () => {
     const truth = new VirtualClock();
     const time = new MachineTime(truth, { kind: 'clock-skew', seconds: hour, timeServer: 'agrees' });
     expect(await boot(time)).toBe(0);
@@ -70,26 +70,26 @@ describe('the time of a simulated machine', () => {
     return { lone, client };
   };
 
-  it('is told over the API, with what the time server says of it', async () => {
+  it('is reported by the API together with the NTP server\'s time', async () => {
     const { client } = await start(hour, false, 'agrees');
     const { local, ahead } = await client.time();
-    // Two readings of one clock, the second perhaps in the next millisecond.
+    // Two readings of one clock, which may be a millisecond apart.
     expect(Math.abs(ahead) / 1000).toBeLessThan(60);
     expect((local - nodeClock.now().getTime()) / 1000).toBeGreaterThan(hour - 60);
   });
 
-  it('is not told when no time server answers', async () => {
+  it('is not reported when no NTP server responds', async () => {
     const { client } = await start(hour, false);
     await expect(client.time()).rejects.toThrow('error querying NTP server');
   });
 
-  it('dates the certificate of the API, which nobody takes whose clock is right', async () => {
+  it('dates the API certificate, which a client with a correct clock rejects', async () => {
     const { lone, client } = await start(hour, true);
     await expect(client.version()).rejects.toMatchObject({ code: 'talos/certificate-out-of-date' });
     await expect(probeCertificate({ address: lone.address })).resolves.toBeDefined();
   });
 
-  it('can be asked by who knows its key, although its certificate in maintenance mode will be valid later', async () => {
+  it('does not block a client that pins the key of a not yet valid maintenance certificate', async () => {
     const { lone } = await start(hour, false, 'agrees');
     const { address } = lone;
     const { fingerprint } = await probeCertificate({ address });
@@ -103,12 +103,12 @@ describe('the time of a simulated machine', () => {
     await expect(misled.version()).rejects.toMatchObject({ code: 'talos/foreign-certificate' });
   });
 
-  it('lets no certificate in that will be valid later, by a clock that is behind', async () => {
+  it('rejects a client certificate as not yet valid when it is behind', async () => {
     const { client } = await start(-hour, true);
     await expect(client.version()).rejects.toMatchObject({ code: 'talos/keys-expired' });
   });
 
-  it('gets a new certificate for the API when it is set, and etcd starts only then', async () => {
+  it('triggers a new API certificate when corrected, and only then lets etcd start', async () => {
     const { lone, client } = await start(hour, true, { setsInBoot: 1 });
     await said(lone.node.kernelLog, 'the clock was set');
     await expect(client.version()).resolves.toMatchObject({ tag: 'v1.13.9' });
@@ -116,7 +116,7 @@ describe('the time of a simulated machine', () => {
     expect(lone.node.logOf('etcd').last(-1)[0]).toContain('Waiting for time sync');
   });
 
-  it('keeps etcd from its bootstrap while it is not in sync', async () => {
+  it('blocks the etcd bootstrap while it is not in sync', async () => {
     const { lone, client } = await start(0, true);
     await said(lone.node.logOf('cri'), 'Running');
     await expect(client.bootstrap()).rejects.toThrow('time is not in sync yet');

@@ -5,15 +5,15 @@ import { stillOnAfter } from './still-on.ts';
 
 type Skew = MachineFault & { readonly kind: 'clock-skew' };
 
-/** What a machine takes for the time, right or not. The clock on its board outlives its power. */
+/** A machine's clock and NTP sync state. The hardware clock survives a power cycle. */
 export class MachineTime {
-  /** Its own: wrong while it is skewed. */
+  /** The machine's clock, including any skew. */
   readonly clock: Clock;
-  /** Whether Talos takes its clock for right: a time server said so. */
+  /** Whether Talos considers the clock synchronized with NTP. */
   isInSync: boolean;
-  /** Counts the jumps of its clock. */
+  /** Number of clock jumps. */
   epoch = 0;
-  /** The one time server that it reaches, when its own are gone. */
+  /** The only reachable NTP server, when the configured ones are down. */
   onlyServer: string | undefined;
   backdatesCertificates = false;
   readonly #truth: Clock;
@@ -33,14 +33,14 @@ export class MachineTime {
     };
   }
 
-  /** What its time server says; `undefined` when none answers. */
+  /** The NTP server's time; `undefined` if none is reachable. */
   get serverTime(): Date | undefined {
     const { timeServer } = this.#skew ?? { timeServer: 'agrees' };
     if (timeServer === 'agrees') return this.clock.now();
     return timeServer !== undefined && this.#boots >= timeServer.setsInBoot ? this.#truth.now() : undefined;
   }
 
-  /** Talos' time synchronization during one boot: sets the clock once a time server answers. */
+  /** Runs time sync for one boot: corrects the clock once an NTP server responds. */
   async keep(onJump: () => Promise<void>, signal: AbortSignal): Promise<void> {
     this.#boots += 1;
     if (this.onlyServer !== undefined) this.isInSync = false;
@@ -57,7 +57,7 @@ export class MachineTime {
   }
 }
 
-/** Resolves with true when the node's clock is right, with false when it went down before. */
+/** Waits for time sync. Returns false if the node goes down first. */
 export async function inSync(
   { clock, time }: { readonly clock: Clock; readonly time: MachineTime },
   signal: AbortSignal,

@@ -13,18 +13,18 @@ describe('scaledClock', () => {
     },
   };
 
-  it('sleeps shorter and lets more time pass, by the same factor', async () => {
+  it('shortens sleeps and speeds up monotonic time by the same factor', async () => {
     const clock = scaledClock(wall, 20);
     await clock.sleep(seconds(10));
     expect(slept).toEqual([500]);
     expect(clock.monotonic()).toBe(10_000);
   });
 
-  it('does not touch the date', () => {
+  it('leaves wall-clock time unchanged', () => {
     expect(scaledClock(wall, 20).now().toISOString()).toBe('2030-01-01T00:00:00.000Z');
   });
 
-  it('refuses to stand still', () => {
+  it('rejects speed 0', () => {
     expect(() => scaledClock(wall, 0)).toThrow(RangeError);
   });
 });

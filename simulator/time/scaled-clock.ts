@@ -2,8 +2,8 @@ import type { Clock } from '../../core/ports.ts';
 import { millis } from '../../core/values/millis.ts';
 
 /**
- * The clock of a simulated machine: `speed` 20 lets twenty seconds of its life pass in one of ours. Wall-clock time
- * stays true, because certificates are checked against it by both sides.
+ * Scales a clock: at `speed` 20, twenty simulated seconds pass per real second. Wall-clock time is unchanged, because
+ * both sides validate certificates against it.
  */
 export function scaledClock(clock: Clock, speed: number): Clock {
   if (!(speed > 0)) throw new RangeError(`a clock cannot run at speed ${speed}`);

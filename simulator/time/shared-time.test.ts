@@ -12,7 +12,7 @@ const share = (speed: number) => {
   shared.add(time);
   return time;
 };
-/** A process that joins, once it is told to, and says how late it is when so much of its time has passed. */
+/** Starts a child process that follows the shared time and prints its clock after a simulated delay. */
 const follower = (script: string) => {
   const child = spawn(process.execPath, ['--input-type=module', '-e', script], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -30,17 +30,17 @@ afterEach(async () => {
 });
 
 describe('shared time', () => {
-  it('goes on alone, faster than ours', async () => {
+  it('advances faster than real time without followers', async () => {
     const { clock } = share(1000);
     await clock.sleep(seconds(30));
     expect(clock.monotonic()).toBeGreaterThanOrEqual(30_000);
   });
 
-  it('waits for a process that joins until it has started, and for each of its turns', async () => {
+  it('waits for a joined process to start and for each of its event loop turns', async () => {
     const time = share(100);
     await time.clock.sleep(seconds(1));
     const before = time.clock.monotonic();
-    // Blocks its event loop for so long that time would be minutes ahead if it did not wait.
+    // Blocks the event loop long enough that time would be minutes ahead if it did not wait.
     const child = follower(`${follow}
       const clock = await followTime();
       const begun = clock.monotonic();
@@ -69,14 +69,14 @@ describe('shared time', () => {
     expect(time.clock.monotonic()).toBeGreaterThanOrEqual(60_000);
   });
 
-  it('lets a process end that is left alone', async () => {
+  it('lets a follower exit when it is disconnected', async () => {
     const child = follower(`${follow} await followTime();`);
     await once(child, 'message');
     child.disconnect();
     expect(await once(child, 'exit')).toEqual([1, null]);
   });
 
-  it('refuses to stand still', () => {
+  it('rejects speed 0', () => {
     expect(() => shareTime({ speed: 0 })).toThrow(RangeError);
   });
 });

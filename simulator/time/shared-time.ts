@@ -7,29 +7,32 @@ import { SteppedClock } from './stepped-clock.ts';
 import { systemClock } from './system-clock.ts';
 
 /**
- * One time for a simulated rack and for the commands that run on it, in processes of their own. It goes forward in steps,
- * and a step is taken only when everybody has had a turn of its event loop since the last one. So a computer that is busy
- * with other things makes time slow, and never makes a machine, a network or a command look slow.
+ * A clock shared by a simulated rack and the commands that run against it in child processes. It advances in steps,
+ * each taken only after every process has had an event loop turn. A busy host therefore slows time itself, and never
+ * makes a machine, network or command appear slow.
  */
 export interface SharedTime {
   readonly clock: Clock;
-  /** Time waits for this process from now on, also while it starts; it has to call `followTime`. Needs an IPC channel. */
+  /**
+   * Makes time wait for this process, including during its startup. The process needs an IPC channel and must call
+   * `followTime`.
+   */
   join(command: ChildProcess): void;
-  /** Resolves when no further step is taken. */
+  /** Resolves when time has stopped advancing. */
   close(): Promise<void>;
 }
 
-/** For who measures: real machines do not stand still while a command computes, and neither does its own clock. */
+/** Real time, for benchmarks: neither real machines nor a command's clock pause while the command computes. */
 export const realTime: SharedTime = {
   clock: systemClock,
   join: (command) => void command.once('message', () => command.send({})),
   close: async () => undefined,
 };
 
-/** Not more often than that, so that files and keys, on which no event loop waits, take their share of it. */
+/** The minimum real time per step, which gives file and crypto work outside the event loop time to progress. */
 const stepEvery = millis(4);
 
-/** `speed`: how many times as fast as ours this time may be. */
+/** `speed` is the maximum ratio of simulated time to real time. */
 export function shareTime({ speed }: { readonly speed: number }): SharedTime {
   if (!(speed > 0)) throw new RangeError(`time cannot run at speed ${speed}`);
   const clock = new SteppedClock(systemClock);
@@ -58,7 +61,7 @@ export function shareTime({ speed }: { readonly speed: number }): SharedTime {
           await Promise.race([hello, gone]);
           if (!command.connected) return;
           answered = Promise.withResolvers();
-          // Whoever is killed at this moment is missed by nobody.
+          // Ignore the send error if the process was just killed.
           command.send({ at }, () => undefined);
           await Promise.race([answered.promise, gone]);
         },

@@ -5,7 +5,7 @@ import { SteppedClock } from './stepped-clock.ts';
 const wall = { now: () => new Date('2030-01-01T00:00:00Z') };
 
 describe('SteppedClock', () => {
-  it('wakes those whose time has come, in their order, and nobody else', async () => {
+  it('wakes only the sleepers that are due, in deadline order', async () => {
     const clock = new SteppedClock(wall);
     const woken: string[] = [];
     const late = clock.sleep(seconds(2)).then(() => woken.push('late'));
@@ -17,7 +17,7 @@ describe('SteppedClock', () => {
     expect(clock.monotonic()).toBe(2000);
   });
 
-  it('never goes back, and does not touch the date', () => {
+  it('never goes backwards and leaves wall-clock time unchanged', () => {
     const clock = new SteppedClock(wall);
     clock.stepTo(seconds(5));
     clock.stepTo(seconds(4));
@@ -25,7 +25,7 @@ describe('SteppedClock', () => {
     expect(clock.now().toISOString()).toBe('2030-01-01T00:00:00.000Z');
   });
 
-  it('lets nobody sleep whose sleep is broken off', async () => {
+  it('resolves an aborted sleep at once', async () => {
     const clock = new SteppedClock(wall);
     const off = new AbortController();
     const sleeping = clock.sleep(seconds(1), off.signal);

@@ -6,7 +6,7 @@ interface Sleeper {
   readonly wake: () => void;
 }
 
-/** A clock that stands still until it is told how late it is. Wall-clock time stays true, as with a scaled clock. */
+/** A clock that advances only through `stepTo`. Wall-clock time is unchanged, as with a scaled clock. */
 export class SteppedClock implements Clock {
   readonly #wall: Pick<Clock, 'now'>;
   readonly #sleepers = new Set<Sleeper>();
@@ -41,7 +41,7 @@ export class SteppedClock implements Clock {
     });
   }
 
-  /** Lets time pass up to that moment: who sleeps no longer than that wakes, in the order in which they wanted to. */
+  /** Advances to `at` and wakes the sleepers that are due, in deadline order. */
   stepTo(at: Millis): void {
     this.#at = Math.max(this.#at, at);
     const due = [...this.#sleepers].filter(({ until }) => until <= this.#at);

@@ -22,8 +22,8 @@ export function isInstalled(program: string): boolean {
 }
 
 /**
- * Both ends on one core: woken across cores, a lock-step transfer measures the machine's interrupts and not the server.
- * With real-time scheduling, where root allows it, a neighbour on that core does not get in between.
+ * Client and server share one core: across cores, a lock-step transfer measures wake-up latency rather than the server.
+ * Real-time scheduling, available as root, keeps other processes on that core from interfering.
  */
 const core = '1';
 const isRealTime = process.getuid?.() === 0 && isInstalled('chrt') && process.env['BENCH_REALTIME'] !== 'no';
@@ -32,12 +32,15 @@ export const schedulingText = `core ${core} for both ends${isRealTime ? ', real-
 
 export interface Server {
   readonly pid: number;
-  /** Seconds of processor time so far, with that of children that ended. */
+  /** CPU seconds so far, including those of exited children. */
   cpuSeconds(): number;
   stop(): Promise<void>;
 }
 
-/** Starts a server on the core of the bench; ready when it prints `ready`, or after a while when that is not given. */
+/**
+ * Starts a server on the benchmark core. It is ready when it prints `options.ready`, or after a fixed delay without
+ * that option.
+ */
 export async function startServer(
   command: readonly string[],
   options: {
@@ -63,7 +66,7 @@ export async function startServer(
   child.stdout.on('data', hear);
   child.stderr.on('data', hear);
   child.once('error', (error) => ready.reject(error));
-  child.once('close', () => ready.reject(new Error(`${command[0] ?? ''} ended: ${printed.slice(-500)}`)));
+  child.once('close', () => ready.reject(new Error(`${command[0] ?? ''} exited: ${printed.slice(-500)}`)));
   if (options.ready === undefined) setTimeout(() => ready.resolve(undefined), 700);
   await ready.promise;
   ready.promise.catch(() => undefined);
@@ -88,7 +91,7 @@ export async function startServer(
   };
 }
 
-/** Runs a load client to its end and gives its line of JSON. */
+/** Runs a load client to completion and parses its JSON output. */
 export async function load<T>(program: string, args: readonly (string | number)[], namespace?: string): Promise<T> {
   const inside = namespace === undefined ? [] : ['ip', 'netns', 'exec', namespace];
   const realTime = isRealTime ? ['chrt', '-r', '10'] : [];

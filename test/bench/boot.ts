@@ -8,9 +8,9 @@ import { benchTftp } from './boot/boot-tftp.ts';
 import { benchTftpLoss } from './boot/boot-tftp-loss.ts';
 
 /**
- * The boot server beside those that others use, for the same work: rounds are interleaved, a ratio is taken in each round,
- * and the median of the rounds counts. Prints each goal, met or missed. `npm run bench:boot -- 7` for seven rounds,
- * `npm run bench:boot -- 7 leases http` for some of the benches.
+ * Benchmarks the boot server against common alternatives on the same workload. Rounds are interleaved, each yields a
+ * ratio, and the median counts. Prints each goal as met or missed. `npm run bench:boot -- 7` runs seven rounds; `npm
+ * run bench:boot -- 7 leases http` selects benchmarks.
  */
 const benches = {
   tftp: benchTftp,
@@ -27,12 +27,12 @@ try {
     if (chosen.length > 0 && !chosen.includes(name)) continue;
     process.stderr.write(`${name} …\n`);
     await run(bench).catch((reason: unknown) =>
-      bench.report.addMissing(`${name}: all that is not shown above`, String(reason)),
+      bench.report.addMissing(`${name}: remaining goals`, String(reason)),
     );
   }
   console.log(bench.report.text);
   console.log(
-    `Medians of ${rounds} rounds; ${schedulingText} (an emulator is bound to none); flood limits off, one address plays all clients.`,
+    `Medians of ${rounds} rounds; ${schedulingText} (QEMU is not pinned); flood limits off, all clients use one address.`,
   );
   if (chosen.length > 0) console.log(`Only ${chosen.join(', ')}.`);
 } finally {

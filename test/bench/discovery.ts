@@ -9,9 +9,9 @@ import { renderMachineTable } from '../../ui/answers/machine-table.ts';
 import { MemoryFiles } from '../fakes/memory-files.ts';
 
 /**
- * Machines as a rack of servers shows them, each seen by its firmware, by DHCP and by three readings: folded, kept, loaded
- * again, reported and rendered. Medians over the rounds; the cost of one fact must hardly grow with the number of
- * machines. Prints a table; judges nothing.
+ * Benchmarks discovery with realistic servers, each observed through its firmware, DHCP and three Talos readings:
+ * folding facts, saving and loading the inventory, reporting and rendering. Prints medians and has no pass criterion.
+ * The cost per fact should barely grow with the number of machines.
  */
 const rounds = 5;
 const counts = [100, 1000];
@@ -99,7 +99,7 @@ async function measure(count: number): Promise<{ readonly measured: readonly Mea
   const lookup = (from: Rack) => Array.from({ length: count }, (_, machine) => machineWithMac(from, macOf(machine, 3)));
   await time('find each by a MAC address', () => lookup(rack));
   const files = new MemoryFiles();
-  await time('keep the inventory', async () => {
+  await time('save the inventory', async () => {
     const inventory = await openInventory('inventory', files);
     for (const machine of rack.machines.values() as Iterable<Machine>) inventory.note(machine);
     await inventory.flush();
@@ -140,4 +140,4 @@ for (const what of columns[0]?.cells.keys() ?? []) {
       .join(''),
   );
 }
-console.log(`Medians of ${rounds} rounds; a machine has 4 network cards and 10 disks, and 5 facts are told of it.`);
+console.log(`Medians of ${rounds} rounds; each machine has 4 NICs, 10 disks and 5 facts.`);

@@ -6,7 +6,7 @@ import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import { firstHash, type JournalRecord, sealEntry } from '../../core/journal/journal-entry.ts';
 
-/** `npm run bench:journal`: how long a journal of 1,000 machines with 200 records each takes to be read, and to be asked. */
+/** `npm run bench:journal`: measures replaying and querying a journal of 1,000 machines with 200 records each. */
 const machines = 1000;
 const recordsEach = 200;
 const goalMillis = 2000;
@@ -38,7 +38,7 @@ try {
   console.log(`entries           ${beforeCompaction}, ${(text.length / 1e6).toFixed(1)} MB`);
   console.log(`replay            ${readings.map((ms) => ms.toFixed(0)).join(', ')} ms; median ${middle.toFixed(0)} ms`);
   console.log(`goal              under ${goalMillis} ms: ${verdict}`);
-  console.log(`asking one step   ${asking.toFixed(0)} ns (${uncertain} uncertain)`);
+  console.log(`query one step    ${asking.toFixed(0)} ns (${uncertain} uncertain)`);
   console.log(`compaction        ${compaction.toFixed(0)} ms, to ${journal.entries.length} entries`);
   if (verdict === 'missed') process.exitCode = 1;
 } finally {

@@ -15,13 +15,13 @@ import { isInstalled } from './bench-process.ts';
 import type { BenchServer } from './boot/boot-server.ts';
 
 const commandLine = 'console=ttyS0 panic=1';
-/** With the kernel as much as Talos 1.11 has. */
+/** Pads the UKI, with the kernel, to the size of that of Talos 1.11. */
 const paddingBytes = 95_000_000;
 const ipxe = '/usr/lib/ipxe/ipxe.efi';
-/** The emulator shares the machine with whatever else runs on it. */
+/** Generous, because QEMU shares the host with other load. */
 const patienceMillis = 600_000;
 
-/** What this machine lacks for it, if anything. */
+/** The prerequisites that this host lacks, if any. */
 export function whatPowerOnLacks(): string | undefined {
   if (process.getuid?.() !== 0) return 'network namespaces need root';
   const programs = ['ip', 'qemu-system-x86_64', 'dnsmasq', 'nginx', 'apt-get', 'cpio'].filter(
@@ -32,22 +32,22 @@ export function whatPowerOnLacks(): string | undefined {
   return lacking.length === 0 ? undefined : `not installed: ${lacking.join(', ')}`;
 }
 
-/** The ways in which our server boots UEFI firmware by itself. */
+/** The methods by which Rackwright boots UEFI firmware without a loader. */
 const ways = {
   /** The one that docs/booting.md recommends. */
-  recommended: { firmware: 'ovmf-pxe', lan: 'silent', words: 'a UKI over TFTP, beside a DHCP server' },
+  recommended: { firmware: 'ovmf-pxe', lan: 'silent', words: 'a UKI over TFTP, alongside a DHCP server' },
   full: { firmware: 'ovmf-pxe', lan: 'none', words: 'a UKI over TFTP, with `boot.dhcp: full`' },
-  http: { firmware: 'ovmf-http', lan: 'silent', words: 'a UKI over UEFI HTTP boot, beside a DHCP server' },
+  http: { firmware: 'ovmf-http', lan: 'silent', words: 'a UKI over UEFI HTTP boot, alongside a DHCP server' },
 } as const satisfies Record<string, { firmware: Firmware; lan: Lan; words: string }>;
 
 export type Way = keyof typeof ways;
 
 export const wordsOf = (way: Way): string => ways[way].words;
 
-/** Seconds from power-on of an OVMF machine to the first line of its kernel, in an emulator. */
+/** Measures seconds from power-on of an OVMF machine in QEMU to its first kernel line. */
 export interface PowerOn {
   ours(way: Way): Promise<number>;
-  /** dnsmasq gives the address and iPXE, iPXE fetches kernel and initramfs from nginx. */
+  /** dnsmasq serves the address and iPXE; iPXE fetches the kernel and initramfs from nginx. */
   peer(): Promise<number>;
 }
 
@@ -118,7 +118,7 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
   };
 }
 
-/** Where our server is the only one. */
+/** Pool settings for when Rackwright is the only DHCP server. */
 const addressesIn = (leases: string) => ({
   leases,
   subnet: '10.98.0.0/24',

@@ -12,34 +12,34 @@ import { startRack } from '../../simulator/sim-rack.ts';
 import { shareTime } from '../../simulator/time/shared-time.ts';
 
 /**
- * `rackwright up` on one simulated rack, both in this process, whose memory and event loop are measured: the arguments
- * are the number of machines, how fast their time may go, and how many are installed at once; prints JSON. The command is
- * the real one: only its clock is the one of the rack, which goes slower when this process cannot keep up with it. The
- * fourth argument is a limit in seconds: what is reached by then is printed, and what is missing.
+ * Measures `rackwright up` on one simulated rack, both in this process, and prints JSON that includes memory use and
+ * event loop delay. Arguments: machine count, maximum time scale, install parallelism, and a time limit in seconds,
+ * after which partial results are printed. The command is the real one but uses the rack's clock, which slows down when
+ * this process cannot keep up.
  */
 export interface RackMeasurement {
   readonly machines: number;
-  /** `null`: the limit came first. */
+  /** `null`: the time limit was reached. */
   readonly exitCode: number | null;
-  /** Of the last event, when it failed. */
+  /** The fault title, if the run failed. */
   readonly fault?: string;
-  /** Machines that were not installed, and what some of them were waiting for. */
+  /** Number of machines not installed; `waiting` has some of their wait reasons. */
   readonly missing: number;
   readonly waiting: readonly string[];
-  /** Seconds from the command until every machine was found and checked, until all were installed, until the end. */
+  /** Seconds from the start until the plan was proposed, all machines were installed, and the run ended. */
   readonly planned: number | null;
   readonly installed: number | null;
   readonly whole: number;
-  /** Seconds that passed for the machines meanwhile. */
+  /** Simulated seconds that elapsed. */
   readonly lived: number;
   /** CPU seconds of the process: command and simulated rack. */
   readonly cpu: number;
   readonly rssBytes: number;
   readonly heapBytes: number;
-  /** Milliseconds by which the event loop was late. */
+  /** Event loop delay in milliseconds. */
   readonly delay: { readonly mean: number; readonly p99: number; readonly max: number };
   readonly events: number;
-  /** Disks that were written, and how often at most one of them. */
+  /** Number of disks written; `mostWrites` is the highest count for one disk. */
   readonly written: number;
   readonly mostWrites: number;
 }
@@ -130,7 +130,7 @@ function report(exit: number | null): void {
     cpu: (userCPUTime + systemCPUTime) / 1e6,
     rssBytes: maxRSS * 1024,
     heapBytes,
-    // The timer itself comes each `resolution`, which is in what it measures.
+    // The histogram includes its own sampling interval, `resolution`.
     delay: {
       mean: Math.max(0, late.mean / 1e6 - resolution),
       p99: Math.max(0, late.percentile(99) / 1e6 - resolution),

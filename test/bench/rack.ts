@@ -3,20 +3,20 @@ import { promisify } from 'node:util';
 import type { RackMeasurement } from './rack-measurement.ts';
 
 /**
- * `rackwright up` on simulated racks of growing size, the command and the whole rack in one process each: `rack.js [SIZE…]`.
- * Prints a table; judges nothing but whether every machine was installed, once, within the limit.
+ * `rack.js [SIZE…]`: runs `rackwright up` on simulated racks of increasing size, each in one process with its rack.
+ * Prints a table, and fails only unless every machine was installed exactly once within the limit.
  */
 const run = promisify(execFile);
 const sizes = process.argv.slice(2).map(Number);
 /** The pace of the demo: about ten times that of real machines. */
 const speed = 1;
-/** For one rack, on a computer with nothing else to do several times what it takes. */
+/** Per rack; several times what an idle host needs. */
 const limitSeconds = 2400;
 const measurements: RackMeasurement[] = [];
 for (const size of sizes.length === 0 ? [10, 100, 1000] : sizes) {
   const program = new URL('./rack-measurement.js', import.meta.url).pathname;
   const parallel = Math.max(20, Math.ceil(size / 5));
-  // A thousand machines and their installer in one heap: Node's own limit is for one program.
+  // 1,000 machines and the installer share one heap, which exceeds Node's default limit.
   const heap = '--max-old-space-size=12288';
   const { stdout } = await run(process.execPath, [heap, program, ...[size, speed, parallel, limitSeconds].map(String)]);
   const measured = JSON.parse(stdout) as RackMeasurement;
@@ -36,14 +36,14 @@ const rows: readonly (readonly [string, (measured: RackMeasurement) => string])[
   ['found, checked and planned after, s', ({ planned }) => planned?.toFixed(1) ?? 'never'],
   ['all installed after, s', ({ installed }) => installed?.toFixed(1) ?? 'never'],
   ['handed off to Flux after, s', ({ whole }) => whole.toFixed(1)],
-  ['which for the machines took, s', ({ lived }) => lived.toFixed(1)],
-  ['processor time, s', ({ cpu }) => cpu.toFixed(1)],
-  ['of it for each machine, s', ({ cpu, machines }) => (cpu / machines).toFixed(2)],
-  ['peak of resident memory, MB', ({ rssBytes }) => megabytes(rssBytes)],
-  ['peak of the heap, MB', ({ heapBytes }) => megabytes(heapBytes)],
-  ['event loop late by, mean, ms', ({ delay }) => delay.mean.toFixed(1)],
-  ['event loop late by, 99th percentile, ms', ({ delay }) => delay.p99.toFixed(0)],
-  ['event loop late by, at most, ms', ({ delay }) => delay.max.toFixed(0)],
+  ['simulated time, s', ({ lived }) => lived.toFixed(1)],
+  ['CPU time, s', ({ cpu }) => cpu.toFixed(1)],
+  ['CPU time per machine, s', ({ cpu, machines }) => (cpu / machines).toFixed(2)],
+  ['peak resident memory, MB', ({ rssBytes }) => megabytes(rssBytes)],
+  ['peak heap, MB', ({ heapBytes }) => megabytes(heapBytes)],
+  ['event loop delay, mean, ms', ({ delay }) => delay.mean.toFixed(1)],
+  ['event loop delay, 99th percentile, ms', ({ delay }) => delay.p99.toFixed(0)],
+  ['event loop delay, maximum, ms', ({ delay }) => delay.max.toFixed(0)],
   ['events', ({ events }) => String(events)],
 ];
 console.log(['', ...measurements.map(({ machines }) => `${machines} machines`)].map(pad).join(''));

@@ -4,13 +4,13 @@ import { runInNewContext } from 'node:vm';
 import { BroadcastChannel, isMainThread } from 'node:worker_threads';
 
 /**
- * Loaded into `rackwright` before it begins, and into the thread that reads for its screen: makes a terminal of a pair of pipes, and tells
- * whoever has started it, as often as he asks, what it has cost so far.
+ * The cost of the TUI so far. This module is preloaded into `rackwright` and its reader thread, makes stdin and stdout
+ * look like a terminal, and reports the cost whenever the parent process requests it.
  */
 export interface ScreenCost {
-  /** Processor time since the process began, in seconds. */
+  /** CPU seconds since the process started. */
   readonly cpuSeconds: number;
-  /** What both threads use once all garbage is gone; without compiled code, which grows for as long as functions become hot. */
+  /** Heap of both threads after garbage collection. Excludes compiled code, which grows as functions become hot. */
   readonly heapBytes: number;
 }
 

@@ -14,7 +14,7 @@ import type { MachineScenario } from '../../simulator/scenario.ts';
 
 const steps = ['install', 'join'] as const;
 
-/** A rack at which this process works, as its files show it: no machine of it is there. */
+/** The state files of a rack with a run in progress in this process. No machines are simulated. */
 export class ScreenRack {
   readonly #log: string;
   readonly #names: readonly string[];
@@ -25,7 +25,7 @@ export class ScreenRack {
     this.#names = names;
   }
 
-  /** Writes its rack file into the folder, and its state where somebody with that folder as home has it. */
+  /** Writes the rack file into the folder, and the state directory for a user whose home is that folder. */
   static async write(folder: string, machines: number): Promise<ScreenRack> {
     const ports = { address: '127.0.0.1', dhcpPort: 20_107, proxyDhcpPort: 21_107, tftpPort: 22_107 };
     const { scenario, rackFile } = largeRack({
@@ -44,12 +44,12 @@ export class ScreenRack {
       scenario.machines.map(({ name }) => name),
     );
     await rack.#tell(rack.#beginning());
-    // Every step has begun: what is known of the run grows no more.
+    // Start every step, so that the run's state stops growing.
     await rack.goOn(steps.length * machines);
     return rack;
   }
 
-  /** So many more things happen, each on another machine. */
+  /** Appends `count` events, each for a different machine. */
   async goOn(count: number): Promise<void> {
     await this.#tell(Array.from({ length: count }, () => this.#next()));
   }

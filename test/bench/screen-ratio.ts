@@ -1,12 +1,12 @@
 import { startLargeSite } from '../sim/site/start-large-site.ts';
 
-/** Makes a pipe a wide terminal for the program that it is loaded into. */
+/** Preloaded into a program to make its stdout look like a wide terminal. */
 const terminal = `data:text/javascript,Object.assign(process.stdout,{isTTY:true,columns:200,rows:50});process.env.TERM='xterm-256color';process.env.NODE_ENV='production'`;
 
-/** One run differs from the next by more than the goal allows; a computer that gets slower or faster meanwhile favours neither. */
+/** Run-to-run variation exceeds the goal's margin. This order cancels out a host that speeds up or slows down. */
 const turns = ['screen', 'lines', 'lines', 'screen', 'lines', 'screen', 'screen', 'lines'] as const;
 
-/** Seconds that the install of a simulated rack takes with the screen and with plain lines: the mean of four runs each. */
+/** Seconds to install a simulated rack with the TUI and with plain output, each the mean of four runs. */
 export async function measureInstalls(machines: number): Promise<Record<'screen' | 'lines', number>> {
   const took = { screen: 0, lines: 0 };
   for (const face of turns) {
@@ -25,7 +25,7 @@ export async function measureInstalls(machines: number): Promise<Record<'screen'
     took[face] += (2 * seconds) / turns.length;
     await site.close();
     if (exitCode !== 0 || out.includes('LANE') !== (face === 'screen'))
-      throw new Error(`no install with ${face}: ${out.slice(-500)}`);
+      throw new Error(`install with ${face} failed: ${out.slice(-500)}`);
   }
   return took;
 }

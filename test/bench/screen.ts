@@ -10,9 +10,10 @@ import { ScreenRack } from './screen-rack.ts';
 import { measureInstalls } from './screen-ratio.ts';
 
 /**
- * `npm run bench:screen`: what the screen costs while it shows 1,000 machines on which 50 things happen a second, for a minute, or for
- * as many seconds as are named: `npm run bench:screen -- 10`. The screen is a process of its own, and each key opens another page. What
- * it waits for a processor that others have is told, and does not count. Without a number, whole installs with and without it follow.
+ * `npm run bench:screen`: measures the TUI while it shows 1,000 machines with 50 events per second, for a minute or the
+ * given seconds (`npm run bench:screen -- 10`). The TUI runs in its own process, and each key opens another page. Time
+ * spent waiting for a CPU is reported but not counted. Without an argument, full installs with and without the TUI
+ * follow.
  */
 const machines = 1000;
 const eventsASecond = 50;
@@ -20,7 +21,7 @@ const seconds = Number(process.argv[2] ?? 60);
 const warmUpSeconds = 12;
 const goal = { cpuPercent: 15, keyMillis: 50, clears: 0, growthMegabytes: 1, ratio: 1.02 };
 
-/** What a key brings to the terminal, and no other frame does. */
+/** Each key, and text that only its page renders. */
 const pages = [
   ['1', '[1 racks]'],
   ['2', '[2 machines]'],
@@ -28,7 +29,7 @@ const pages = [
 ] as const;
 const wholeScreen = /\u001b\[[23]?J|\u001bc/g;
 
-/** Never the key of the page that is there: nothing would be drawn. */
+/** Counts key presses so that the current page's key is never pressed, which would draw nothing. */
 let press = 0;
 
 const folder = await mkdtemp(join(tmpdir(), 'rackwright-screen-'));
@@ -77,14 +78,14 @@ async function measure(child: ChildProcess, rack: ScreenRack): Promise<void> {
   const cpu = (100 * (after.cpuSeconds - before.cpuSeconds)) / took;
   const growth = (heap - heapBefore) / 1e6;
   console.log(`${machines} machines, ${eventsASecond} events a second, ${took.toFixed(0)} s, ${waits.length} keys`);
-  judge('processor time', `${cpu.toFixed(1)} % of a core`, `at most ${goal.cpuPercent} %`, cpu <= goal.cpuPercent);
+  judge('CPU time', `${cpu.toFixed(1)} % of a core`, `at most ${goal.cpuPercent} %`, cpu <= goal.cpuPercent);
   const spans = `${at(0.5, own).toFixed(0)} ms; 99th percentile ${slow.toFixed(0)} ms`;
   judge('key to frame', spans, `under ${goal.keyMillis} ms`, slow < goal.keyMillis);
   const whole = ({ whole: wait }: Wait) => wait;
-  console.log(`  with others in the way: ${at(0.5, whole).toFixed(0)} ms; ${at(0.99, whole).toFixed(0)} ms`);
+  console.log(`  including CPU wait: ${at(0.5, whole).toFixed(0)} ms; ${at(0.99, whole).toFixed(0)} ms`);
   judge('whole-screen clears', String(clears), 'none', clears <= goal.clears);
   const grown = `${growth.toFixed(1)} MB, to ${(heap / 1e6).toFixed(0)} MB`;
-  judge('data grew by', grown, `under ${goal.growthMegabytes} MB`, growth < goal.growthMegabytes);
+  judge('heap growth', grown, `under ${goal.growthMegabytes} MB`, growth < goal.growthMegabytes);
 }
 
 function judge(what: string, figure: string, wanted: string, isMet: boolean): void {
@@ -98,7 +99,7 @@ async function costOf(child: ChildProcess): Promise<ScreenCost> {
   return cost;
 }
 
-/** The least of several looks: what is being read at one of them is no growth. */
+/** The minimum of several samples, so that data being read during one does not count as growth. */
 async function heapOf(child: ChildProcess): Promise<number> {
   const looks: number[] = [];
   for (let look = 0; look < 4; look += 1) {
@@ -108,7 +109,7 @@ async function heapOf(child: ChildProcess): Promise<number> {
   return Math.min(...looks);
 }
 
-/** As much happens as time has passed, also when this process was late. */
+/** Appends events at a constant rate, catching up when this process was delayed. */
 async function live(rack: ScreenRack, signal: AbortSignal): Promise<void> {
   const begun = performance.now();
   let told = 0;
@@ -120,18 +121,18 @@ async function live(rack: ScreenRack, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** From a key to its page, in milliseconds, and for how long of that the screen waited for a processor. */
+/** Milliseconds from a key press to its page, and the part of that spent waiting for a CPU. */
 interface Wait {
   readonly whole: number;
   readonly queued: number;
 }
 
-/** Milliseconds for which the main thread of a process was ready and did not run (proc/schedstat, the second number). */
+/** Milliseconds that a process's main thread was runnable but not running (second field of /proc/PID/schedstat). */
 function queuedOf({ pid }: ChildProcess): number {
   return Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[1]) / 1e6;
 }
 
-/** One key after another, at times that fall anywhere between two frames; each waits until its page is there. */
+/** Presses keys at irregular times relative to frames, waiting for each page to appear. */
 async function pressKeys(child: ChildProcess, span: number): Promise<{ waits: readonly Wait[]; clears: number }> {
   const waits: Wait[] = [];
   let clears = 0;
@@ -145,7 +146,7 @@ async function pressKeys(child: ChildProcess, span: number): Promise<{ waits: re
   };
   child.stdout?.on('data', hear);
   const gone = once(child, 'exit').then(() => {
-    throw new Error('the screen has ended');
+    throw new Error('the TUI exited');
   });
   gone.catch(() => undefined);
   const begun = performance.now();

@@ -8,7 +8,10 @@ import { identityPathOf, stateDirectoryOf } from '../../bin/session/paths/state-
 import { bundle } from '../../packaging/bundle.ts';
 import { clusterSecrets } from '../../rack/index.ts';
 
-/** `npm run bench:start`: what a command costs that only answers, as a ratio to a Node that does nothing, in turns with it. */
+/**
+ * `npm run bench:start`: measures the startup cost of read-only commands relative to an empty Node program, alternating
+ * between the two.
+ */
 const rounds = 25;
 const goal = { time: 3, memory: 1.6 };
 const folder = await mkdtemp(join(tmpdir(), 'rackwright-start-'));
@@ -28,7 +31,7 @@ const commands = [
   ['certs', rackFile],
 ];
 
-/** Loaded before the program: says on descriptor 3 how much memory the process has had when it ends. */
+/** Preloaded into the program: writes its peak memory to descriptor 3 on exit. */
 const tellPeak = `process.on('exit', () => {
   const { readFileSync, writeSync } = require('node:fs');
   // Not maxRSS, which begins with that of the process that started this one.
@@ -41,7 +44,7 @@ try {
   await copyFile('package.json', join(folder, 'package.json'));
   await copyFile('examples/three-nodes/rack.yaml', rackFile);
   await sealKeys('rack-7');
-  // What lies beside the rack file once there is a cluster.
+  // Create the files that are next to the rack file once a cluster exists.
   for (const what of ['talosconfig', 'kubeconfig'])
     run([join(folder, 'lib/rackwright.js'), what, '--despite-clock', rackFile]);
   const teller = join(folder, 'tell-peak.cjs');
@@ -67,21 +70,24 @@ try {
   await rm(folder, { recursive: true, force: true });
 }
 
-/** Keys for `certs` to open: without them it would end before its work begins. */
+/** Generates cluster secrets; without them `certs` would exit before doing its work. */
 async function sealKeys(rack: string): Promise<void> {
   const [state, identityPath] = [stateDirectoryOf(rack, env), identityPathOf(env)];
   for (const path of [state, dirname(identityPath)]) await nodeWorld.files.makeDirectory(path, 0o700);
   await clusterSecrets({ path: `${state}/secrets.age`, identityPath, ...nodeWorld }).mint();
 }
 
-/** Processor time in ms. The system counts that of ended children in ticks of 10 ms, which many rounds make up for. */
+/** CPU time in ms. The kernel counts that of exited children in 10 ms ticks, which many rounds average out. */
 function costOf(argv: readonly string[]): number {
   const before = childrenMs();
   run(argv);
   return childrenMs() - before;
 }
 
-/** proc_pid_stat(5): cutime and cstime, counted from the state, since the name before it may hold anything. */
+/**
+ * cutime plus cstime from proc_pid_stat(5). Fields are counted from the state, because the command name before it may
+ * contain anything.
+ */
 function childrenMs(): number {
   const text = readFileSync('/proc/self/stat', 'utf8');
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');

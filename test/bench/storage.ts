@@ -1,7 +1,10 @@
 import { storageApply } from '../../agent/storage/pools/run-storage-apply.ts';
 import { StorageRack } from '../fakes/storage-rack.ts';
 
-/** `npm run bench:storage`: how long `storage apply` takes to its question, for a class of machines that answer at once. */
+/**
+ * `npm run bench:storage`: measures `storage apply` up to its confirmation prompt, for a machine class whose nodes
+ * respond instantly.
+ */
 const nodes = 100;
 const disks = Array.from({ length: 12 }, (_, at) => `${at < 4 ? 'a' : 'b'}${at}`);
 const pools = [{ disks: { model: 'a' } }, { name: 'bulk', kind: 'zfs', mirror: true, disks: { model: 'b' } }];

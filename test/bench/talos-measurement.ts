@@ -17,7 +17,7 @@ import {
 import { exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 
-/** One measurement of ours, in a process of its own so that its memory is its own: JSON in, JSON out. */
+/** The JSON request for one Rackwright measurement, which runs in its own process to isolate its memory use. */
 interface Asked {
   readonly what: 'configs' | 'secrets' | 'certificates' | 'clients' | 'server';
   readonly count: number;
@@ -58,7 +58,7 @@ async function repeat(count: number, once: () => Promise<unknown>): Promise<void
   for (let done = 0; done < count; done += 1) await once();
 }
 
-/** Three control planes, and workers else. */
+/** Config requests for three control planes and the remaining workers. */
 async function machineRequests(count: number, contract: string) {
   const small = exampleSpec({ talos: `${contract}.0`, network: { subnet: '10.0.0.0/16' } });
   const machines = Array.from(
@@ -77,7 +77,7 @@ async function machineRequests(count: number, contract: string) {
 
 const asked = JSON.parse(await text(process.stdin)) as Asked;
 if (asked.what === 'server') {
-  if (asked.authority === undefined) throw new Error('a server needs an authority');
+  if (asked.authority === undefined) throw new Error('a server needs a CA');
   const version = create(VersionResponseSchema, { messages: [{ version: { tag: 'v1.13.9', arch: 'amd64' } }] });
   const server = await serveTalos({
     authority: asked.authority,

@@ -7,16 +7,16 @@ import { opensslPem } from '../../talos/keys/certificates/private-key.ts';
 import { buildGo } from '../peers/build-go.ts';
 
 /**
- * Ours beside Talos' own Go code, for the same work: what talosctl gen config and gen secrets do, and clients of one
- * server, which is a third process. Each measurement is a process, rounds are interleaved, ratios are medians over the
- * rounds. Prints a table; judges nothing.
+ * Compares Rackwright with the Talos Go code on the work of `talosctl gen config` and `gen secrets`, and as clients of
+ * one server in a third process. Each measurement is a process, rounds are interleaved, and ratios are medians. Prints
+ * a table and has no pass criterion.
  */
 const contract = 'v1.13';
 const rounds = 3;
 const measurements = [
   { what: 'configs', count: 1000, title: 'configs of 1,000 machines' },
   { what: 'certificates', count: 1000, title: '1,000 client certificates' },
-  { what: 'secrets', count: 2, title: '2 times all secrets (RSA 4096)' },
+  { what: 'secrets', count: 2, title: '2 secrets bundles (RSA 4096)' },
   { what: 'clients', count: 1000, title: '1,000 mTLS clients at once' },
 ] as const;
 
@@ -28,7 +28,7 @@ interface Measured {
 const measurer = new URL(`./talos-measurement.${import.meta.filename.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
 const running = new Set<ChildProcess>();
 
-/** The first line of what a program says to one request. */
+/** Sends one JSON request to a program and parses its first output line. */
 async function ask(command: readonly [string, ...string[]], request: object): Promise<unknown> {
   const [program, ...args] = command;
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'] });
@@ -36,7 +36,7 @@ async function ask(command: readonly [string, ...string[]], request: object): Pr
   child.once('exit', () => running.delete(child));
   child.stdin.end(JSON.stringify(request));
   for await (const line of createInterface(child.stdout)) return JSON.parse(line);
-  throw new Error(`${program} said nothing`);
+  throw new Error(`${program} printed nothing`);
 }
 
 const ours = (request: object) => ask([process.execPath, measurer.pathname], { contract, ...request });
@@ -52,7 +52,7 @@ const show = (value: number | undefined, digits: number) => (value === undefined
 
 async function main(): Promise<void> {
   const oracle = await buildGo('pki-oracle').catch((reason: unknown) => {
-    console.log(`Left out: Talos' own Go code, which does not build here (${String(reason).split('\n')[0] ?? ''}).`);
+    console.log(`Skipped the Talos Go code, which failed to build (${String(reason).split('\n')[0] ?? ''}).`);
     return undefined;
   });
   const ports = { clock: nodeClock, random: nodeRandom };
@@ -88,7 +88,7 @@ async function main(): Promise<void> {
   for (const row of [head, ...cells]) {
     console.log(row.map((cell, at) => (at === 0 ? cell.padEnd(32) : cell.padStart(13))).join(''));
   }
-  console.log(`Medians of ${rounds} rounds, contract ${contract}; MB is the peak of resident memory of the process.`);
+  console.log(`Medians of ${rounds} rounds, contract ${contract}; MB is the peak resident memory of the process.`);
 }
 
 try {

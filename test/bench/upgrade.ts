@@ -4,12 +4,13 @@ import { type ProcessReport, reportName } from '../attack/process-report.ts';
 import { setup } from '../sim/site/bundle-program.ts';
 
 /**
- * `npm run bench:upgrade [MACHINES]`: the real command on a simulated rack, in a process of its own. What planning an upgrade of all machines costs
- * it, with every gate asked; then how much time a machine loses to us, on four workers and at the pace of our own clock.
+ * `npm run bench:upgrade [MACHINES]`: runs the real command in its own process against a simulated rack. Measures the
+ * cost of planning an upgrade of all machines with every gate evaluated, then Rackwright's overhead per machine, on
+ * four workers in real time.
  */
 const [machines = 1000] = process.argv.slice(2).map(Number);
 const goal = { planSeconds: 10, megabytes: 500, lostSeconds: 2 };
-/** For so long a machine has to stay healthy. */
+/** How long a machine has to stay healthy. */
 const requiredSeconds = 30;
 
 const removeProgram = await setup();
@@ -34,7 +35,7 @@ async function measurePlan(): Promise<void> {
   const site = await installed(machines);
   const begun = performance.now();
   let [read, planned] = [NaN, NaN];
-  // Nobody says yes: it ends at its question.
+  // Without --yes, the command ends at its confirmation prompt.
   const { events } = await site.run(upgrade, {
     onEvent({ type }) {
       if (type === 'step.done') read = (performance.now() - begun) / 1000;
@@ -47,19 +48,19 @@ async function measurePlan(): Promise<void> {
   const passed = gates.find(({ gate, status }) => gate === 'boot-entry' && status === 'pass')?.machines.length;
   if (passed !== machines)
     throw new Error(`the gates of ${passed} machines have passed: ${JSON.stringify(events.at(-1))}`);
-  judge(`${machines} machines planned, with all gates asked, s`, planned - read, goal.planSeconds);
+  judge(`${machines} machines planned, with all gates evaluated, s`, planned - read, goal.planSeconds);
   console.log(
-    `  start and first reading of them before: ${read.toFixed(1)} s; processor time of all: ${cpuSeconds.toFixed(1)} s`,
+    `  startup and initial read before that: ${read.toFixed(1)} s; total CPU time: ${cpuSeconds.toFixed(1)} s`,
   );
-  judge('peak of resident memory, MB', memoryMebibytes * 1.048576, goal.megabytes);
+  judge('peak resident memory, MB', memoryMebibytes * 1.048576, goal.megabytes);
 }
 
 async function measureLoss(): Promise<void> {
   const site = await installed(7, true);
   const workers = [4, 5, 6, 7].map((at) => `m-000${at}`);
-  /** By step: when it was begun or done, in milliseconds of the rack. */
+  /** Start and completion time of each step, in milliseconds of the rack's clock. */
   const [started, done] = [new Map<string, number>(), new Map<string, number>()];
-  // A machine is itself the reason from the call that writes its system until it gives up the one to fall back to.
+  // The machine's own time runs from the upgrade call until it removes its fallback entry.
   const own = workers.map(async (name) => {
     const install = site.rack.machine(name).disks[0]?.install;
     while (install?.boot.running !== 'Talos-v1.13.9.efi' || install.meta.has(6)) await site.clock.sleep(millis(20));
@@ -71,12 +72,12 @@ async function measureLoss(): Promise<void> {
       if (event.type === 'step.done') done.set(event.step, site.clock.monotonic());
     },
   });
-  if (exitCode !== 0) throw new Error(`the upgrade ended with ${exitCode}`);
+  if (exitCode !== 0) throw new Error(`the upgrade exited with ${exitCode}`);
   const whole = (done.get('uncordon/m-0007') ?? NaN) - (done.get('backup-etcd') ?? NaN);
   const ours = (await Promise.all(own)).reduce((rest, span) => rest - span, whole);
   await site.close();
   judge(
-    'neither the machine nor a required wait, for each machine, s',
+    'overhead per machine, excluding required waits, s',
     ours / 1000 / workers.length - requiredSeconds,
     goal.lostSeconds,
   );

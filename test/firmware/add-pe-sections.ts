@@ -1,4 +1,7 @@
-/** A PE image with more sections, as `objcopy --add-section` makes it, for processors that the machine's own does not know. */
+/**
+ * Adds sections to a PE image like `objcopy --add-section`, but also for architectures that the host's objcopy does not
+ * support.
+ */
 export function addPeSections(stub: Uint8Array, sections: readonly (readonly [string, Uint8Array])[]): Uint8Array {
   const old = new DataView(stub.buffer, stub.byteOffset, stub.byteLength);
   const header = old.getUint32(60, true);

@@ -1,4 +1,7 @@
-/** The boot service on real sockets as a program of its own, because a process lives in one network namespace only. */
+/**
+ * Settings of the boot service, which runs on real sockets in its own process because a process has only one network
+ * namespace.
+ */
 
 import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
@@ -17,16 +20,16 @@ export interface BootServerConfig {
   readonly ukis: { readonly amd64: string; readonly arm64: string };
   readonly loaders: Readonly<Record<string, string>>;
   readonly machines: readonly string[];
-  /** What they are to boot. */
+  /** The boot intent for those machines. */
   readonly intent: DistributiveOmit<BootIntent, 'machine'>;
-  /** To whom we give addresses, and where leases are kept. */
+  /** Which clients get addresses from Rackwright, and the path of the lease file. */
   readonly addresses?: { readonly to: 'firmware' | 'everybody'; readonly path: string };
   /**
-   * The only BIOS network ROM that can be had is iPXE itself. With this its messages lose what iPXE says of itself, until
-   * the network loader was served: so it is given the loader, as the ROM of a card's maker is.
+   * The only BIOS network ROM available is iPXE. This strips iPXE's identifying options from its messages until the
+   * loader has been served, so that it is treated like a NIC vendor's ROM.
    */
   readonly hidesIpxe: boolean;
-  /** Offers leave without option 43, so that firmware that minds it otherwise asks once more, on port 4011. */
+  /** Strips option 43 from offers, so that the firmware sends a second request to port 4011. */
   readonly hidesDiscoveryControl: boolean;
 }
 
@@ -41,10 +44,10 @@ const emit = (event: Event) => {
   print(event);
 };
 
-/** Ports from here on are the system's choice: those of single transfers. */
+/** Start of the ephemeral port range, which individual transfers use. */
 const firstOwnPort = 32768;
 
-/** The real network, and a line for every datagram of a service, the first one of each transfer, and each HTTP request. */
+/** The real network, logging every service datagram, the first datagram of each transfer, and each HTTP request. */
 const watchedNetwork: Network = {
   ...nodeNetwork,
   openUdp: async (options) => {

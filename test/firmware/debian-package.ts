@@ -8,8 +8,8 @@ const cache = join(import.meta.dirname, '.cache');
 const ready = new Map<Architecture, Promise<Record<string, string>>>();
 
 /**
- * Folder with the content of a Debian package, downloaded from the machine's own Debian mirror once and kept. Packages of
- * another architecture are not installed, only looked into: apt is given lists of its own for them.
+ * Downloads a Debian package from the host's mirror, caches it unpacked, and returns its folder. Packages of a foreign
+ * architecture use separate apt lists; nothing is installed.
  */
 export async function debianPackage(name: string, architecture: Architecture): Promise<string> {
   const folder = join(cache, architecture, name);
@@ -35,7 +35,7 @@ export async function linuxKernel(architecture: Architecture): Promise<string> {
   return join(boot, kernel);
 }
 
-/** Modules of that kernel by name; those that it was built with are not among them. */
+/** Paths of the named modules of that kernel. Built-in modules are omitted. */
 export async function linuxModules(
   architecture: Architecture,
   names: readonly string[],
@@ -48,7 +48,7 @@ export async function linuxModules(
   });
 }
 
-/** Folder with the content of the package of that kernel. */
+/** The folder of the unpacked kernel package. */
 async function linuxImage(architecture: Architecture): Promise<string> {
   const env = await aptFor(architecture);
   const folder = join(cache, architecture);
@@ -62,7 +62,7 @@ async function linuxImage(architecture: Architecture): Promise<string> {
   return debianPackage(image, architecture);
 }
 
-/** The environment in which apt knows the packages of an architecture. */
+/** The environment that points apt at the package lists of an architecture. */
 function aptFor(architecture: Architecture): Promise<Record<string, string>> {
   const known = ready.get(architecture) ?? prepareApt(architecture);
   ready.set(architecture, known);
@@ -84,7 +84,7 @@ async function prepareApt(architecture: Architecture): Promise<Record<string, st
       `Dir::Cache "${folder}/cache";`,
       `APT::Architecture "${architecture}";`,
       `APT::Architectures { "${architecture}"; };`,
-      // What is downloaded is looked at by this user alone.
+      // Only this user needs access to the downloads.
       'APT::Sandbox::User "root";',
       'Acquire::Languages "none";',
       'Acquire::GzipIndexes "false";',

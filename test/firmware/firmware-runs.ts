@@ -2,41 +2,44 @@ import type { BootServerConfig } from './boot-server.ts';
 import type { Firmware } from './power-on.ts';
 import type { Lan } from './provisioning-network.ts';
 
-/** How a machine gets from power-on to Linux. */
+/** A boot method: how a machine gets from power-on to Linux. */
 export interface Way {
   readonly id: string;
   readonly firmware: Firmware;
   readonly name: string;
   /** The files that it fetches, in this order. */
   readonly files: readonly string[];
-  /** What the rack says of the machine; to boot, and nothing more, when left out. */
+  /** The machine's boot intent. Default: a plain boot. */
   readonly intent?: BootServerConfig['intent'];
-  /** The MAC address that its firmware takes whatever the card has; it then tells no UUID either. */
+  /** The MAC address that the firmware uses regardless of the NIC's. Such firmware sends no UUID either. */
   readonly ownMac?: string;
   readonly hidesIpxe?: true;
-  /** Our offers lose option 43, so that it asks on port 4011 as two-step firmware does. */
+  /** Offers omit option 43, so that it queries port 4011 like two-step firmware. */
   readonly asksTwice?: true;
-  /** It is given a UKI with a signature. */
+  /** It is served a signed UKI. */
   readonly isSigned?: true;
-  /** To whom we give addresses; to nobody when left out. */
+  /** Which clients get addresses from Rackwright. Default: none. */
   readonly addressesTo?: 'firmware' | 'everybody';
-  /** Beside which DHCP servers it is run; beside all when left out. */
+  /** The DHCP server configurations to run it with. Default: `usualLans`. */
   readonly beside?: readonly Lan[];
-  /** What is known beforehand to go wrong beside a DHCP server: the words on the console. */
+  /** Expected failures: the console message for each DHCP server configuration. */
   readonly fails?: Partial<Record<Lan, RegExp>>;
-  /** The first of those words, where a console that loses letters may only show what comes after them. */
+  /** The message to report when a console that drops characters may show only later output. */
   readonly failureWords?: string;
 }
 
 const kernelByIpxe = ['talos-amd64.ipxe', 'talos-amd64.linux', 'talos-amd64.initrd'];
-/** EDK2 asks a DHCP server that says PXEClient on port 4011, and nobody else. */
+/** EDK2 queries port 4011 only on the DHCP server that sent PXEClient. */
 const edk2Astray = { 'option-60': /PXE-E\d+: [^\r\n\x1b]*(?=[\r\n\x1b])/ };
-/** iPXE takes the empty PXE offer that its address came with. */
+/** iPXE uses the empty PXE offer that came with its address. */
 const ipxeAstray = { 'option-60': /Nothing to boot: No such file or directory/ };
-/** It prefers a file name that its address came with, unless an offer to iPXE has a higher priority; a loader's has none. */
+/**
+ * The ROM prefers the file name that came with its address, unless an iPXE offer has a higher priority. A loader offer
+ * has none.
+ */
 const romAstray = { ...ipxeAstray, stale: /Connection timed out/ };
 
-/** On one line, so that it is found on a console. */
+/** On one line, so that it can be matched in console output. */
 export const maintenanceConfig = '{ apiVersion: v1alpha1, kind: KmsgLogConfig, name: proof }\n';
 
 export const ways: readonly Way[] = [
@@ -167,7 +170,7 @@ export const ways: readonly Way[] = [
   },
 ];
 
-/** Beside these every way is run that names no others. */
+/** The DHCP server configurations for boot methods that name none. */
 export const usualLans = ['silent', 'option-60', 'stale'] as const satisfies readonly Lan[];
 
 /** One machine, powered on once. */
@@ -183,7 +186,7 @@ const runsOf = (chosen: readonly Way[]): readonly Run[] =>
     (way.beside ?? usualLans).map((lan) => ({ id: `${way.id}-${lan}`, way, lan, isStranger: false })),
   );
 
-/** Their order gives each machine its addresses, which the captures have in them: what is new is put at the end. */
+/** The order determines each machine's addresses, which appear in the captures. Append new runs at the end. */
 export const runs: readonly Run[] = [
   ...runsOf(ways.filter(({ beside }) => beside === undefined).toReversed()),
   ...ways

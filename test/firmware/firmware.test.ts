@@ -18,7 +18,7 @@ import { readVersions, renderFirmwarePage } from './render-firmware-page.ts';
 import { type RunResult, runFirmware, type Site } from './run-firmware.ts';
 import { signUki } from './sign-uki.ts';
 
-/** An emulator that gets too little of its host fails the check of the timer, and Linux panics. */
+/** Without no_timer_check, Linux fails its timer check and panics when QEMU is starved of CPU. */
 const ofX64 = 'console=ttyS0 panic=1 no_timer_check';
 const commandLines = {
   amd64: `${ofX64} rackwright.proof=embedded-in-the-uki`,
@@ -45,7 +45,7 @@ beforeAll(async () => {
     loaders,
     disks: { bios: await makeBiosDisk(directory), efi: await makeEfiDisk(directory, disk) },
   };
-  // The slow ones stand at the end, and begin first.
+  // The slow runs are last in the list and start first.
   const waiting = [...runs.entries()].toReversed();
   for (const { promise } of results.values()) promise.catch(() => undefined);
   const work = async () => {
@@ -65,7 +65,7 @@ afterAll(async () => {
 
 const allTime = 1_200_000;
 const named = (wanted: (run: Run) => boolean) =>
-  runs.filter(wanted).map((run) => [`${run.way.name}, beside a DHCP server that ${lans[run.lan].words}`, run] as const);
+  runs.filter(wanted).map((run) => [`${run.way.name}, with a DHCP server that ${lans[run.lan].words}`, run] as const);
 const resultOf = async ({ id }: Run): Promise<RunResult> => {
   const result = await results.get(id)?.promise;
   if (result === undefined) throw new Error(`there is no run ${id}`);
@@ -77,16 +77,16 @@ const boots = (run: Run) => !run.isStranger && !fails(run) && !goesToDisk(run);
 const isAstray = (run: Run) => fails(run) && run.lan !== 'silent';
 const servedIn = (lines: RunResult['lines']) => lines.filter((line) => line['type'] === 'file.served');
 
-/** As `rackwright boot trace` tells it, ten minutes after the last event. */
+/** The timeline that `rackwright boot trace` reports ten minutes after the last event. */
 function traceOf({ lines }: RunResult) {
   const events = lines.filter((line) => typeof line['type'] === 'string') as unknown as readonly StampedEvent[];
   const [timeline] = events.reduce<BootTimelines>((all, event) => foldBoot(all, event), new Map()).values();
-  if (timeline === undefined) throw new Error('nobody was seen to boot');
+  if (timeline === undefined) throw new Error('no boot was observed');
   const last = Date.parse(timeline.moments.at(-1)?.at ?? '');
   return { timeline, stall: explainStall(timeline, millis(last + minutes(10))) };
 }
 
-describe('firmware that is to boot', () => {
+describe('firmware of a machine that should boot', () => {
   it.each(named(boots))(
     '%s',
     async (_, run) => {
@@ -94,7 +94,7 @@ describe('firmware that is to boot', () => {
       const { way } = run;
       const architecture = way.files[0]?.includes('arm64') ? 'arm64' : 'amd64';
       const isIpxe = way.files.some((file) => file.endsWith('.ipxe'));
-      // An EFI program is told its own name first, which means nothing to the kernel.
+      // An EFI program receives its own name as its first argument, which the kernel ignores.
       const name = way.files.includes('snponly.efi') ? 'talos-amd64.linux ' : '';
       const config = /talos\.config=\S+ /.exec(outcome.kind === 'booted' ? outcome.commandLine : '')?.[0] ?? '';
       const commandLine = `${name}${isIpxe ? 'initrd=talos-amd64.initrd ' : ''}${config}${commandLines[architecture]}`;
@@ -108,7 +108,7 @@ describe('firmware that is to boot', () => {
       if (!isIpxe) expect(served[0]?.['bytes']).toBe((await stat(given)).size);
       const initrd = served.find((line) => line['file'] === 'talos-amd64.initrd');
       if (isIpxe) expect(initrd?.['bytes']).toBe((await openUki(nodeFiles, site.ukis.amd64))?.initrd?.sizeBytes);
-      // What the firmware said of itself, and the address that it took.
+      // The firmware's reported identity and its address.
       expect(lines).toContainEqual(
         expect.objectContaining({ kind: 'boot', mac, ...(way.ownMac === undefined ? { uuid } : {}) }),
       );
@@ -118,7 +118,7 @@ describe('firmware that is to boot', () => {
   );
 
   it.each(named(({ way }) => way.files.includes(maintenanceConfigName)))(
-    '%s: its system gets the config at the URL in its command line, and only once',
+    '%s: fetches the config at the URL in its command line, and only once',
     async (_, run) => {
       const result = await resultOf(run);
       const [first, second] = [...result.console.matchAll(/CONFIG-\w+-TIME=(.*)=\r?\n/g)].map(([, text]) => text);
@@ -146,13 +146,13 @@ describe('an installed machine', () => {
   );
 });
 
-describe('firmware that another DHCP server leads astray', () => {
+describe('firmware misdirected by another DHCP server', () => {
   it.each(named(isAstray))(
     '%s',
     async (_, run) => {
       const { outcome, lines } = await resultOf(run);
       expect(outcome.kind).toBe('failed');
-      // We did what there is to do: it was offered a boot file, and did not come for it.
+      // Rackwright offered a boot file, and the firmware never requested it.
       expect(lines.filter((line) => line['type'] === 'boot.decided')).toHaveLength(1);
       expect(servedIn(lines)).toEqual([]);
     },
@@ -162,7 +162,7 @@ describe('firmware that another DHCP server leads astray', () => {
 
 describe('firmware that does not start what it fetched', () => {
   it.each(named((run) => fails(run) && run.lan === 'silent'))(
-    '%s: the boot trace tells why',
+    '%s: the boot trace reports the cause',
     async (_, run) => {
       const result = await resultOf(run);
       expect(result.outcome.kind).toBe('failed');
@@ -177,7 +177,7 @@ describe('firmware that does not start what it fetched', () => {
 
 describe('a machine that is not in the rack', () => {
   it.each(named((run) => run.isStranger))(
-    '%s: not one datagram leaves the server',
+    '%s: the server sends no datagram',
     async (_, run) => {
       const { outcome, lines } = await resultOf(run);
       expect(outcome).toEqual({ kind: 'ignored' });
@@ -187,9 +187,9 @@ describe('a machine that is not in the rack', () => {
   );
 });
 
-describe('what is published', () => {
+describe('generated files', () => {
   it.each(runs.map((run) => [run.id, run] as const))(
-    'the capture of %s is as it was',
+    'the capture of %s is unchanged',
     async (id, run) => {
       const { lines } = await resultOf(run);
       const title = `${run.way.name}\nbeside a DHCP server that ${lans[run.lan].words}${run.isStranger ? '; not in the rack' : ''}`;
@@ -200,7 +200,7 @@ describe('what is published', () => {
   );
 
   it(
-    'docs/firmware.md says what was seen',
+    'docs/firmware.md matches the results',
     async () => {
       const all = await Promise.all(runs.map(resultOf));
       const page = renderFirmwarePage(all, await readVersions());

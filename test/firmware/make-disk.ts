@@ -1,10 +1,10 @@
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** What a machine with BIOS says that has started its disk. */
+/** What a BIOS machine prints when it boots from its disk. */
 export const diskWords = 'started from the local disk';
 
-/** For QEMU: the second choice of the firmware, behind the network. */
+/** QEMU arguments that attach a disk as the second boot option, after the network. */
 const attach = (drive: string) => [
   '-drive',
   `id=d0,if=none,${drive}`,
@@ -13,9 +13,9 @@ const attach = (drive: string) => [
 ];
 
 /**
- * A boot sector that writes {@link diskWords} to the first serial port and halts: it turns interrupts off, because SeaBIOS
- * writes what is left of its screen to the same port with every tick, sets DS to 0, then sends each byte of the text behind
- * it to port 0x3f8 until there is a zero.
+ * Creates a disk whose boot sector writes {@link diskWords} to the first serial port and halts. It disables interrupts,
+ * because SeaBIOS flushes its screen to the same port on every tick, sets DS to 0, and sends the NUL-terminated text
+ * that follows the code to port 0x3f8.
  */
 export async function makeBiosDisk(directory: string): Promise<readonly string[]> {
   const code = [

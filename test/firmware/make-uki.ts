@@ -7,7 +7,7 @@ import { runCommand } from './run-command.ts';
 
 export const prompt = 'proof# ';
 
-/** What Debian's cloud kernel needs for the network card, in the order in which it takes them. */
+/** The modules that Debian's cloud kernel needs for the NIC, in load order. */
 const modules = [
   'virtio_ring',
   'virtio',
@@ -19,7 +19,10 @@ const modules = [
   'virtio_net',
 ];
 
-/** The stand-in for Talos' init: it shows the command line that the kernel got, what is at `talos.config`, and a shell. */
+/**
+ * The stand-in for the Talos init: prints the kernel command line and the contents of `talos.config`, then starts a
+ * shell.
+ */
 const init = `#!/bin/busybox sh
 /bin/busybox mount -t proc proc /proc
 /bin/busybox mount -t sysfs sysfs /sys
@@ -41,14 +44,17 @@ export PS1='${prompt}'
 exec /bin/busybox setsid /bin/busybox cttyhack /bin/busybox sh
 `;
 
-/** What udhcpc calls with the lease that it got. */
+/** The udhcpc script that applies a lease. */
 const lease = `#!/bin/busybox sh
 [ "$1" != bound ] || /bin/busybox ip address add "$ip/24" dev "$interface"
 `;
 
 const stubs = { amd64: 'linuxx64.efi.stub', arm64: 'linuxaa64.efi.stub' };
 
-/** Builds a unified kernel image (Debian kernel, busybox, systemd's stub) with this command line, as Talos ships one; padded to the size of one. `service`: lines of shell that it runs with an address. */
+/**
+ * Builds a unified kernel image like that of Talos (Debian kernel, busybox, systemd stub) with this command line,
+ * optionally padded. `service` is shell code that runs once the guest has an address.
+ */
 export async function makeUki(
   directory: string,
   architecture: Architecture,

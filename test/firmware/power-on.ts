@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ProvisioningNetwork } from './provisioning-network.ts';
 import type { RunningProgram } from './running-program.ts';
 
-/** What boots the machine before anything of ours runs on it. */
+/** The firmware that boots the emulated machine. */
 export type Firmware = keyof typeof boards;
 
 export interface FirmwareMachine {
@@ -11,7 +11,7 @@ export interface FirmwareMachine {
   /** SMBIOS UUID. */
   readonly uuid: string;
   readonly firmware: Firmware;
-  /** Room for an image several times over, where it is a large one. */
+  /** For a large image, several times its size. */
   readonly memoryMegabytes?: number;
   /** Arguments for QEMU that put a disk into the machine. */
   readonly disk?: readonly string[];
@@ -20,14 +20,14 @@ export interface FirmwareMachine {
 interface Board {
   readonly emulator: 'qemu-system-x86_64' | 'qemu-system-aarch64';
   readonly machine: readonly string[];
-  /** Flash of UEFI firmware: its code, and the variables that it starts with. */
+  /** UEFI flash images: the code and the initial variables. */
   readonly flash?: readonly [code: string, variables: string];
   readonly more?: readonly string[];
   /** The network card has QEMU's iPXE ROM. */
   readonly hasRom?: boolean;
 }
 
-/** OVMF tries PXE over IPv4 and over IPv6 first, and HTTP after that; each that nobody answers takes a minute. */
+/** Disables OVMF features. It tries PXE over IPv4 and IPv6 before HTTP, and each unanswered attempt takes a minute. */
 const without = (...features: readonly string[]) =>
   features.flatMap((feature) => ['-fw_cfg', `name=opt/org.tianocore/${feature},string=n`]);
 const onlyHttp = without('IPv4PXESupport', 'IPv6PXESupport');
@@ -40,18 +40,18 @@ const boards = {
   'ovmf-http': { ...x64, flash: ovmf, more: onlyHttp },
   'ovmf-pxe': { ...x64, flash: ovmf },
   'ovmf-ipv4': { ...x64, flash: ovmf, more: without('IPv6PXESupport') },
-  /** Secure Boot is on, with the key in it that Debian publishes both halves of. */
+  /** Secure Boot is enabled with Debian's public test key pair. */
   'ovmf-secure': {
     emulator: 'qemu-system-x86_64',
     machine: ['-machine', 'q35,smm=on', '-cpu', 'max', '-global', 'driver=cfi.pflash01,property=secure,value=on'],
     flash: ['/usr/share/OVMF/OVMF_CODE_4M.secboot.fd', '/usr/share/OVMF/OVMF_VARS_4M.snakeoil.fd'],
-    // Firmware that was refused goes on to ask in its other ways, sooner or later.
+    // After a rejected image, the firmware would otherwise try its other boot methods at unpredictable times.
     more: onlyHttp,
   },
   'aavmf-http': { ...arm64, flash: aavmf, more: onlyHttp },
   'aavmf-pxe': { ...arm64, flash: aavmf },
   'u-boot': { ...arm64, more: ['-bios', '/usr/lib/u-boot/qemu_arm64/u-boot.bin'] },
-  // With the screen off SeaBIOS shows on the serial console what it and iPXE write on the screen.
+  // With graphics off, SeaBIOS mirrors its own and iPXE's screen output to the serial console.
   seabios: { emulator: 'qemu-system-x86_64', machine: ['-machine', 'pc,graphics=off', '-cpu', 'max'], hasRom: true },
 } as const satisfies Record<string, Board>;
 
@@ -82,7 +82,7 @@ export async function powerOn(
     ...['-display', 'none', '-monitor', 'none', '-serial', 'stdio'],
     ...flashDrives,
     ...networkCard(mac, hasRom),
-    // Without a source of random numbers newer OVMF has no network boot.
+    // Newer OVMF disables network boot without a random number source.
     ...(hasRom ? [] : ['-device', 'virtio-rng-pci']),
     ...disk,
     ...more,

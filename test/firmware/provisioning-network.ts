@@ -5,7 +5,7 @@ import { RunningProgram } from './running-program.ts';
 export const serverAddress = '10.98.0.1';
 const dhcpServerAddress = '10.98.0.2';
 
-/** What the network's own DHCP server says beside the addresses that it gives. */
+/** DHCP server configurations, by the boot options that the network's own server sends. */
 export const lans = {
   silent: { words: 'gives addresses and says nothing of booting', options: [] },
   'option-60': {
@@ -21,14 +21,14 @@ export const lans = {
 
 export type Lan = keyof typeof lans;
 
-/** The address that the DHCP server gives to every machine, so that runs can be compared. */
+/** The fixed address that the DHCP server assigns to every machine, so that runs are comparable. */
 export const machineAddress = '10.98.0.50';
-/** The address that firmware gets where it gets one from us. */
+/** The address that firmware gets when Rackwright assigns it. */
 export const ownAddress = '10.98.0.60';
 
 /**
- * A provisioning network of its own: in one network namespace a bridge with the boot server's address and a tap for one
- * machine, in a second one another host on that bridge: dnsmasq as the LAN's DHCP server.
+ * An isolated provisioning network. One namespace has a bridge with the boot server's address and a tap for one
+ * machine; a second, attached to that bridge, runs dnsmasq as the LAN's DHCP server.
  */
 export class ProvisioningNetwork {
   readonly #boot: string;
@@ -59,7 +59,7 @@ export class ProvisioningNetwork {
     await this.#ip(this.#dhcp, [`address add ${dhcpServerAddress}/24 dev eth0`, 'link set eth0 up']);
   }
 
-  /** Starts a program beside the bridge; it is ended with the network at the latest. */
+  /** Starts a program in the bridge's namespace. `close` stops it. */
   start(program: string, args: readonly string[]): RunningProgram {
     return this.#start(this.#boot, program, args);
   }
@@ -82,13 +82,13 @@ export class ProvisioningNetwork {
     await dnsmasq.until('dnsmasq serves', 10_000, (printed) => printed.includes('DHCP, IP range') || undefined);
   }
 
-  /** Ends every program, then takes the namespaces away with all that is in them. */
+  /** Stops every program, then deletes the namespaces. */
   async close(): Promise<void> {
     await Promise.all(this.#programs.map((program) => program.stop()));
     for (const namespace of this.#namespaces.splice(0)) await runCommand('ip', ['netns', 'delete', namespace]);
   }
 
-  /** The kernel ends the program should the test be killed. */
+  /** The kernel kills the program if the test process dies. */
   #start(namespace: string, program: string, args: readonly string[]): RunningProgram {
     const inside = ['ip', 'netns', 'exec', namespace, program, ...args];
     const running = new RunningProgram('setpriv', ['--pdeathsig', 'KILL', ...inside]);

@@ -3,15 +3,15 @@ import { describeDatagram } from '../../pxe/testdata/describe-datagram.fixture.t
 type Line = Readonly<Record<string, unknown>>;
 
 /**
- * What a machine and the boot server said to each other, as a file that can be compared: without transaction ids, seconds
- * and ports of the moment, and each datagram once, however often it was repeated.
+ * Renders the exchange between a machine and the boot server as a comparable file: without transaction IDs, elapsed
+ * seconds, ephemeral ports or retransmissions.
  */
 export function renderCapture(title: string, lines: readonly Line[]): string {
   const records = lines.flatMap((line) => recordOf(line) ?? []);
   return `${[title, ...new Set(records)].join('\n\n')}\n`;
 }
 
-/** OVMF leaves one of the options that it asks for over HTTP unset (between 60 and 67): it is what lay in memory there. */
+/** For HTTP boot, OVMF leaves one requested option (between 60 and 67) uninitialized. */
 const unsetOption = /(363a3b3c)..(43616111)/;
 
 function recordOf(line: Line): string | undefined {
@@ -19,7 +19,7 @@ function recordOf(line: Line): string | undefined {
     const { method, path, agent, host, range } = line as Record<string, string | undefined>;
     const named = agent?.replace(/(\d+\.\d+\.\d+)\+git\S*/, '$1');
     return [
-      // Of a URL that is made for one boot the end is another one each time.
+      // The end of a one-time config URL differs on every boot.
       `< HTTP ${method} ${path?.replace(/^\/config\/.*/, '/config/*')}`,
       `  host ${host}`,
       `  user-agent ${named}`,
@@ -28,7 +28,7 @@ function recordOf(line: Line): string | undefined {
   }
   const isReceived = line['type'] === 'received';
   const port = Number(isReceived ? line['on'] : line['from']);
-  // What answers a read request has the length of the file in it, which is another one with each kernel.
+  // Replies to read requests are skipped: they contain the file size, which changes with each kernel.
   if ((!isReceived && line['type'] !== 'sent') || (!isReceived && port !== 67 && port !== 4011)) return undefined;
   const { address, port: peerPort } = (isReceived ? line['from'] : line['to']) as { address: string; port: number };
   const bytes = new Uint8Array(Buffer.from(String(line['hex']).replace(unsetOption, '$1eb$2'), 'hex'));

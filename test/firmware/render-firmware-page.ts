@@ -15,7 +15,7 @@ const packages = [
 ] as const;
 type Versions = Readonly<Record<(typeof packages)[number], string>>;
 
-/** Upstream versions of the foreign programs: what the distribution mends in them is left out. */
+/** Upstream versions of the third-party programs, without Debian revisions. */
 export async function readVersions(): Promise<Versions> {
   const rows = await Promise.all(
     packages.map(async (name) => {
@@ -26,7 +26,7 @@ export async function readVersions(): Promise<Versions> {
   return Object.fromEntries(rows) as Versions;
 }
 
-/** docs/firmware.md, from what was seen and from nothing else. */
+/** Renders docs/firmware.md from the results of the runs. */
 export function renderFirmwarePage(results: readonly RunResult[], versions: Versions): string {
   const allLans: readonly Lan[] = usualLans;
   const everywhere = ways.filter(({ beside }) => beside === undefined);
@@ -97,7 +97,7 @@ function outcomeOf(result: RunResult | undefined): string {
         : 'ignored';
 }
 
-/** The classes that it asked as, what was decided, what it fetched. */
+/** The client classes that the firmware sent, the boot decisions, and the files that it fetched. */
 function talkOf(result: RunResult | undefined): string[] {
   const texts = (type: string, of: string) => [
     ...new Set(result?.lines.filter((line) => line['type'] === type).map((line) => `\`${String(line[of])}\``)),

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 
 const execute = promisify(execFile);
 
-/** Runs a program to its end and gives what it printed; rejects with its error output when it fails. */
+/** Runs a program to completion and returns its stdout. Rejects with its stderr on failure. */
 export async function runCommand(
   program: string,
   args: readonly string[],

@@ -8,12 +8,12 @@ import { type Lan, ProvisioningNetwork, serverAddress } from './provisioning-net
 import type { RunningProgram } from './running-program.ts';
 
 export type Outcome =
-  /** Linux runs, with this command line, and a shell answers what is typed. */
+  /** Linux runs with this command line, and a shell responds to input. */
   | { readonly kind: 'booted'; readonly commandLine: string }
-  /** The machine was told to boot its disk, and did. */
+  /** The machine booted from its disk, as instructed. */
   | { readonly kind: 'disk' }
   | { readonly kind: 'failed'; readonly console: string }
-  /** The stranger asked three times. */
+  /** The unknown machine sent three requests. */
   | { readonly kind: 'ignored' };
 
 export interface RunResult {
@@ -21,23 +21,23 @@ export interface RunResult {
   readonly mac: string;
   readonly uuid: string;
   readonly outcome: Outcome;
-  /** All that the machine printed. */
+  /** The machine's console output. */
   readonly console: string;
-  /** What the boot server printed, line by line. */
+  /** The boot server's JSON output lines. */
   readonly lines: readonly Readonly<Record<string, unknown>>[];
 }
 
 export interface Site {
   readonly directory: string;
   readonly ukis: BootServerConfig['ukis'];
-  /** The amd64 one with a signature. */
+  /** The signed amd64 UKI. */
   readonly signed: string;
   readonly loaders: BootServerConfig['loaders'];
-  /** Arguments that attach a disk, by the kind of firmware that starts it. */
+  /** QEMU arguments that attach a disk, by firmware type. */
   readonly disks: { readonly bios: readonly string[]; readonly efi: readonly string[] };
 }
 
-/** Powers one machine on in a network of its own, and tells how that ended. */
+/** Boots one machine in an isolated network and returns the outcome. */
 export async function runFirmware(run: Run, index: number, site: Site): Promise<RunResult> {
   const number = (index + 1).toString(16).padStart(2, '0');
   const { way, lan, isStranger } = run;
@@ -75,7 +75,7 @@ export async function runFirmware(run: Run, index: number, site: Site): Promise<
   }
 }
 
-/** A slow machine shared with others is given time; an ending that the firmware shows itself is not waited for longer. */
+/** Generous, for a slow shared host. A failure that the firmware prints ends the wait early. */
 const patienceMillis = 480_000;
 
 async function ended(console: RunningProgram, { fails, failureWords }: Way, lan: Lan): Promise<Outcome> {

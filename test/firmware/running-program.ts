@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 
-/** A program that runs beside the test, and what it has printed so far. */
+/** A child process of the test, and its output so far. */
 export class RunningProgram {
   readonly #child: ChildProcess;
   #printed = '';
@@ -32,7 +32,10 @@ export class RunningProgram {
     this.#child.stdin?.write(text);
   }
 
-  /** What `find` makes of the output, as soon as it makes something; rejects with the last output when it never does. */
+  /**
+   * Resolves with the first defined result of `find` on the output. Rejects with the end of the output on timeout or
+   * exit.
+   */
   until<T>(what: string, withinMillis: number, find: (printed: string) => T | undefined): Promise<T> {
     return new Promise((resolve, reject) => {
       const leave = () => {
@@ -49,16 +52,16 @@ export class RunningProgram {
           leave();
           resolve(found);
         } else if (this.#isOver) {
-          fail('the program ended');
+          fail('the program exited');
         }
       };
-      const timer = setTimeout(() => fail(`not within ${withinMillis} ms`), withinMillis);
+      const timer = setTimeout(() => fail(`timed out after ${withinMillis} ms`), withinMillis);
       this.#listeners.add(look);
       look();
     });
   }
 
-  /** Ends it, by force if need be. */
+  /** Sends SIGTERM, then SIGKILL if necessary. */
   async stop(): Promise<void> {
     if (this.#isOver) return;
     const over = once(this.#child, 'close');

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { runCommand } from './run-command.ts';
 
-/** Debian's ovmf has a set of variables with this key in them, and both halves of the key, whose password is no secret. */
+/** Debian's ovmf package ships this test key pair, with a public password, and a variable store that trusts it. */
 const key = '/usr/share/ovmf/PkKek-1-snakeoil';
 
-/** The same program with a signature that `OVMF_VARS_4M.snakeoil.fd` has the key of. */
+/** Signs a UKI with the key that `OVMF_VARS_4M.snakeoil.fd` trusts. */
 export async function signUki(directory: string, uki: string): Promise<string> {
   const opened = join(directory, 'snakeoil.key');
   const signed = `${uki}.signed`;

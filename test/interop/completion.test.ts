@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const run = promisify(execFile);
 
-/** What each shell itself says that it would offer, for the words before the key is pressed. */
+/** Scripts that print each shell's completions for the given words. */
 const askShell = {
   bash: (words: string) => `
     eval "$(rackwright completion bash)"
@@ -22,7 +22,7 @@ const askShell = {
     complete -C 'rackwright ${words} ' | cut -f 1`,
 } as const;
 
-describe('completion in the shells themselves', () => {
+describe('completion in real shells', () => {
   let folder: string;
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'rackwright-shell-'));

@@ -31,7 +31,7 @@ describe('rackwright doctor boot', () => {
     stale: ['pass boot/dhcp-server', 'warn boot/stale-boot-file'],
   };
 
-  it.each(Object.entries(seen))('says of dnsmasq in the manner %s what it does to machines', async (lan, expected) => {
+  it.each(Object.entries(seen))('diagnoses dnsmasq in the %s configuration', async (lan, expected) => {
     await network.startDhcpServer(lan as Lan);
     const diagnosis = await diagnose();
     expect(found(diagnosis).slice(0, expected.length + 1)).toEqual([...expected, 'pass boot/interface']);
@@ -44,7 +44,7 @@ describe('rackwright doctor boot', () => {
     );
   });
 
-  it('says when nobody gives addresses, and who holds a port that boots need', async () => {
+  it('reports a missing DHCP server and the process that holds a boot port', async () => {
     const holder = network.start('dnsmasq', [
       ...['--keep-in-foreground', '--conf-file=/dev/null', '--port=69', '--interface=br0', '--bind-interfaces'],
       ...['--log-facility=-', '--user=root', '--pid-file=', '--no-resolv'],

@@ -19,7 +19,7 @@ const run = (host: string, program: string, ...args: string[]) => {
 };
 const prints = (text: string) => (printed: string) => (printed.includes(text) ? true : undefined);
 
-/** Two hosts on one cable; a Talos API on the other one. */
+/** Two hosts joined by a veth pair, with a Talos API on the remote one. */
 beforeEach(async () => {
   for (const host of [mine, theirs]) await ip(`netns add ${host}`);
   await ip(`-n ${mine} link add eth0 type veth peer name eth0 netns ${theirs}`);
@@ -34,12 +34,12 @@ afterEach(async () => {
   for (const host of [mine, theirs]) await ip(`netns delete ${host}`);
 });
 
-describe('a stream of events over a link whose other end is gone without a word', () => {
+describe('an event stream over a half-open connection', () => {
   it.each([
-    ['on a link that is quiet', 'nothing'],
-    ['while a call is under way, which the kernel sends again and again', 'calls'],
+    ['on an idle link', 'nothing'],
+    ['while the kernel retransmits a call', 'calls'],
   ])(
-    'breaks off long before the kernel would after a quarter of an hour, %s',
+    'fails long before the kernel’s 15-minute timeout, %s',
     { timeout: 180_000 },
     async (_, calls) => {
       const watcher = run(mine, 'talos-watch-program.ts', '10.99.0.2', calls);

@@ -25,7 +25,7 @@ const probe = async (...args: string[]) =>
     ]),
   ) as unknown;
 
-/** Two hosts on one cable: us, and one with two addresses that answers no port but 53. */
+/** Two hosts joined by a veth pair: the local one, and a peer with several addresses that responds only on port 53. */
 beforeAll(async () => {
   await ip('netns add', mine);
   await ip('netns add', theirs);
@@ -56,47 +56,47 @@ afterAll(async () => {
   for (const host of [mine, theirs]) await ip('netns delete', host);
 });
 
-describe('who has an address', () => {
-  it('is told by the kernel, also when its owner answers nothing else', async () => {
+describe('the holder of an address', () => {
+  it('is found by ARP, even if it responds to nothing else', async () => {
     expect(await probe('arp', 'eth0', '10.99.0.3', theirMac)).toEqual({ kind: 'somebody', mac: theirMac });
   });
 
-  it('is nobody where nobody answers', async () => {
+  it('is absent when ARP gets no reply', async () => {
     expect(await probe('arp', 'eth0', '10.99.0.9')).toEqual({ kind: 'nobody' });
   });
 
-  it('is a stranger only when the kernel has asked again', async () => {
+  it('is reported as unknown only after a fresh ARP request', async () => {
     expect(await probe('arp', 'eth0', '10.99.0.2')).toEqual({ kind: 'somebody', mac: theirMac });
   });
 
-  it('is nobody for one who has left, although the kernel remembers', async () => {
+  it('is absent for a departed host with a stale neighbor entry', async () => {
     await ip('-n', mine, `neighbour replace 10.99.0.8 lladdr 52:54:00:d0:00:08 dev eth0 nud stale`);
     expect(await probe('arp', 'eth0', '10.99.0.8')).toEqual({ kind: 'nobody' });
   });
 
-  it('cannot be asked in another network, and is ourselves for our own', async () => {
+  it('cannot be probed in another subnet, and is this host for its own address', async () => {
     expect(await probe('arp', 'eth0', '10.98.0.2')).toMatchObject({ kind: 'unasked' });
     expect(await probe('arp', 'eth0', '10.99.0.1')).toEqual({ kind: 'ourselves' });
   });
 });
 
-describe('what dnsmasq knows', () => {
-  it('is an address, or none', async () => {
+describe('the DNS probe against dnsmasq', () => {
+  it('returns an address, or none', async () => {
     expect(await probe('dns', '10.99.0.2', 'ghcr.io')).toEqual({ kind: 'knows', address: '140.82.121.5' });
     expect(await probe('dns', '10.99.0.2', 'quay.io')).toEqual({ kind: 'knows-not' });
   });
 
-  it('is too much where it knows what nobody has', async () => {
+  it('detects a server that resolves nonexistent names', async () => {
     expect(await probe('dns', '10.99.0.3', 'ghcr.io')).toEqual({ kind: 'wildcard', address: '10.9.9.9' });
   });
 
-  it('is told of a server that is silent, too', async () => {
+  it('reports an unreachable server', async () => {
     expect(await probe('dns', '10.99.0.9', 'ghcr.io')).toEqual({ kind: 'silent' });
   });
 });
 
-describe('how large a packet may be', () => {
-  it('is told by what the other kernel refuses, and so by what a way that is too narrow loses', async () => {
+describe('the packet size probe', () => {
+  it('detects a path with a smaller MTU', async () => {
     expect(await probe('packets', 'eth0', '10.99.0.2', '1500')).toEqual({ kind: 'through', sizeBytes: 1500 });
     await ip('-n', theirs, 'link set eth0 mtu 1400');
     expect(await probe('packets', 'eth0', '10.99.0.2', '1500')).toEqual({ kind: 'lost', sizeBytes: 1500 });
@@ -106,8 +106,8 @@ describe('how large a packet may be', () => {
   });
 });
 
-describe('what chrony says of the time', () => {
-  it('is what our clock says, since it is the clock of the same computer; also when it is asked by its name', async () => {
+describe('the NTP probe against chrony', () => {
+  it('finds no offset on the same host, by address or by name', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'rackwright-chrony-'));
     const path = join(folder, 'chrony.conf');
     const said = ['local stratum 8', 'allow all', 'cmdport 0', `pidfile ${folder}/pid`, `bindcmdaddress ${folder}/s`];

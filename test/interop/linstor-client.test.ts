@@ -28,14 +28,14 @@ afterAll(() => void server.close());
 
 const python = pythonWith('linstor') ?? 'python3';
 
-/** The value of an expression in which `c` is LINBIT's client, connected to the simulated controller. */
+/** Evaluates a Python expression in which `c` is LINBIT's client, connected to the simulated controller. */
 async function ask(expression: string): Promise<unknown> {
   const { port } = server.address() as AddressInfo;
   const program = `import json, linstor\nwith linstor.Linstor('linstor://127.0.0.1:${port}') as c: print(json.dumps(${expression}))`;
   return JSON.parse((await execa(python, ['-c', program])).stdout) as unknown;
 }
 
-/** The client leaves out what is empty, and says what is off. */
+/** Normalizes a request body: the client omits empty values and sends false ones. */
 const essence = (order: object) =>
   JSON.parse(
     JSON.stringify(order, (_key, value: unknown) =>
@@ -43,7 +43,7 @@ const essence = (order: object) =>
     ),
   ) as unknown;
 
-// One controller lives through all of it, in this order.
+// The tests share one controller and depend on their order.
 describe('python-linstor and the simulated controller', () => {
   it.each<[string, LinstorOrder]>([
     [
@@ -71,7 +71,7 @@ describe('python-linstor and the simulated controller', () => {
       "node_conn_modify('n1', 'n2', {'Paths/replication/' + n: 'replication' for n in ['n1', 'n2']}, [])",
       linstorOrders.setPath('n1', 'n2'),
     ],
-  ])('sends what we send for %s, and hears of success', async (call, ours) => {
+  ])('sends the same request as Rackwright for %s, and succeeds', async (call, ours) => {
     expect(await ask(`list({one.is_success() for one in c.${call}})`)).toEqual([true]);
     expect(essence(heard)).toEqual(essence(ours));
   });
@@ -112,7 +112,7 @@ describe('python-linstor and the simulated controller', () => {
     ['error', "storage_pool_delete('n1', 'data')"],
     ['error', "physical_storage_create_device_pool('n1', 'LVM_THIN', ['/dev/a1'], 'data', storage_pool_name='data')"],
     ['warning', "node_evacuate('n1')"],
-  ])('hears the %s of a real one for %s', async (kind, call) => {
+  ])('parses the recorded %s for %s', async (kind, call) => {
     expect(await ask(`any(one.is_${kind}() for one in c.${call})`)).toBe(true);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Prints what the probes of the checks before an install find: `arp INTERFACE ADDRESS [MAC …]`, `dns SERVER NAME`, `packets
- * INTERFACE ADDRESS SIZE` or `time SERVER NAMESERVER`.
+ * Prints the result of a preflight probe: `arp INTERFACE ADDRESS [MAC …]`, `dns SERVER NAME`, `packets INTERFACE
+ * ADDRESS SIZE` or `time SERVER NAMESERVER`.
  */
 
 import { nodeFiles } from '../../bin/adapters/files/node-files.ts';

@@ -1,4 +1,4 @@
-/** A Talos API at an address: it tells its version, and its stream of events never ends. Prints `serves`. */
+/** Serves a Talos API with a version call and an endless event stream. Prints `serves` when ready. */
 import { create } from '@bufbuild/protobuf';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { nodeRandom } from '../../bin/adapters/host/node-random.ts';

@@ -1,6 +1,6 @@
 /**
- * Listens to the events of a Talos API over one connection; with `calls` it also makes one call after the other there.
- * Prints `hears` and the kind of each event, and `broke off` with the fault's code when the stream does.
+ * Streams the events of a Talos API over one connection; with `calls` it also makes calls continuously on it. Prints
+ * `hears` with each event's type, and `broke off` with the fault code when the stream fails.
  */
 import { connectTalos } from '../../talos/index.ts';
 

@@ -12,7 +12,7 @@ import { linuxKernel, linuxModules } from '../firmware/debian-package.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
 import type { GuestRequest } from './guest-program.ts';
 
-/** Modules of Debian's cloud kernel, with those that they need. */
+/** Modules of Debian's cloud kernel, with their dependencies. */
 const modules = [
   ...['virtio', 'virtio_ring', 'virtio_pci', 'virtio_pci_modern_dev', 'virtio_pci_legacy_dev', 'virtio_scsi'],
   ...['scsi_common', 'scsi_mod', 'sd_mod', 'dm-mod', 'dm-bufio', 'dm-persistent-data', 'dm-bio-prison', 'dm-thin-pool'],
@@ -35,8 +35,8 @@ const modules = [
 const diskBytes = 128 * 1024 * 1024;
 
 /**
- * A real Linux kernel whose root is the image of the node agent, in an emulated machine with SCSI disks of these serial numbers,
- * the first of them `/dev/sda`, and one NVMe disk.
+ * A real Linux kernel in QEMU with the node agent image as its root. It has SCSI disks with the given serial numbers,
+ * starting at `/dev/sda`, and one NVMe disk.
  */
 export class KernelGuest {
   readonly #folder: string;
@@ -77,19 +77,19 @@ export class KernelGuest {
     } catch (thrown) {
       const console = await readFile(join(folder, 'console.log'), 'utf8');
       await guest.stop();
-      throw new Error(`its console:\n${console.slice(-3000)}`, { cause: thrown });
+      throw new Error(`guest console:\n${console.slice(-3000)}`, { cause: thrown });
     }
     return guest;
   }
 
-  /** What a line of a shell prints there; rejects when it fails. */
+  /** Runs a shell command in the guest and returns its output. Rejects on failure. */
   async shell(words: string): Promise<string> {
     const { exitCode, output, errors } = (await this.#ask({ shell: words })) as ProgramResult;
     if (exitCode !== 0) throw new Error(`${words}: ${errors}`);
     return output;
   }
 
-  /** What the agent answers to an order. */
+  /** Runs a node agent command and returns its result. */
   order(order: object): Promise<unknown> {
     return this.#ask({ order });
   }
@@ -107,7 +107,10 @@ export class KernelGuest {
   }
 }
 
-/** The agent's image, and over it what makes a guest of it. The kernel unpacks one archive after the other. */
+/**
+ * Builds the initrd from two concatenated archives, which the kernel unpacks in order: the node agent image and the
+ * guest's files.
+ */
 async function makeInitrd(folder: string): Promise<string> {
   const [root, guest] = [join(folder, 'root'), join(folder, 'guest')];
   await mkdir(root);

@@ -4,7 +4,7 @@ import type { DisksAnswer } from '../../core/node-agent/protocol.ts';
 import type { NodeHealth } from '../../node-agent/health/examine-node.ts';
 import { KernelGuest } from './kernel-guest.ts';
 
-/** What each disk is for. */
+/** Disk serial numbers, named for their purpose. */
 const serials = [
   'OLD',
   'HALF1',
@@ -22,7 +22,7 @@ const serials = [
   'POOL3',
   ...['M1', 'M2', 'M3', 'M4', 'MORE', 'Z1', 'Z2', 'Z3', 'Z4', 'Z5', 'Z6', 'MD'],
 ];
-/** The kernel finds them in an order of its own. */
+/** Device names by serial number, because the kernel's probe order varies. */
 const names = new Map<string, string>();
 const nameOf = (serial: string) => names.get(serial) ?? '';
 const diskOf = (serial: string) => `/dev/${nameOf(serial)}`;
@@ -33,7 +33,7 @@ beforeAll(async () => {
   guest = await KernelGuest.start(serials, 'NVME1');
   const { disks } = (await guest.order({ do: 'examine' })) as Pick<NodeHealth, 'disks'>;
   for (const { serial = '', path } of disks) names.set(serial, path.replace('/dev/', ''));
-  // LINSTOR keeps others off by files of its own container: here that is the guest itself.
+  // LINSTOR locks through files in its own container, which here is the guest itself.
   await guest.shell("sh -c 'sleep 3000; :' com.linbit.linstor.core.Satellite </dev/null >/dev/null 2>&1 &");
 }, 600_000);
 afterAll(() => guest.stop());
@@ -42,14 +42,14 @@ const arranged = { taken: [], given: [], obstacles: [] };
 
 const ask = async (order: object) => (await guest.order(order)) as DisksAnswer;
 
-/** What an operator does who has seen what is there: approves exactly that. */
+/** Inspects the disks and approves exactly what was found, as an operator would. */
 async function empty(...all: string[]): Promise<DisksAnswer> {
   const { disks } = await ask({ do: 'look', disks: wanted(...all) });
   return ask({ do: 'empty', disks: wanted(...all), approved: disks.flatMap(({ marks }) => marks) });
 }
 
 describe('the node agent on a real kernel', () => {
-  it('takes an old volume group off a disk, and not while somebody uses it', async () => {
+  it('removes an old volume group from a disk, but not while it is in use', async () => {
     await guest.shell(
       `vgcreate -y old ${diskOf('OLD')} && lvcreate -y -L 64M -n web old && mkfs.ext4 -q -L web /dev/old/web && mount /dev/old/web /mnt`,
     );
@@ -68,7 +68,7 @@ describe('the node agent on a real kernel', () => {
     expect(await empty('OLD')).toMatchObject({ obstacles: [], disks: [{ holds: [], marks: [] }] });
   });
 
-  it('empties arrays, encrypted disks, partitions and groups over several disks, so that LVM takes them without force', async () => {
+  it('wipes RAID arrays, encrypted disks, partitions and multi-disk volume groups so that LVM accepts them without force', async () => {
     const [half1, half2, raid1, raid2] = ['HALF1', 'HALF2', 'RAID1', 'RAID2'].map(diskOf);
     await guest.shell(`vgcreate -y both ${half1} ${half2} && lvcreate -y -l 100%FREE -n all both && vgchange -an both`);
     await guest.shell(
@@ -91,7 +91,7 @@ describe('the node agent on a real kernel', () => {
     await guest.shell(`vgcreate linstor_data ${all.map(diskOf).join(' ')}`);
   });
 
-  it('hears DRBD, and never touches a disk that has a copy', async () => {
+  it('detects DRBD and never wipes a disk that holds a replica', async () => {
     const hosts = ['DRBD1', 'DRBD2'].map(diskOf).map((disk, at) => {
       const minor = at + 1;
       return [
@@ -116,7 +116,7 @@ describe('the node agent on a real kernel', () => {
     });
   });
 
-  it('starts a resync anew, and ends a split brain only at the cost of a copy that nobody uses', async () => {
+  it('restarts a resync, and resolves a split brain only by discarding a replica that is not in use', async () => {
     const host = (name: string, minor: number) =>
       `on ${name} { device minor ${minor}; disk ${diskOf(`DRBD${minor}`)}; meta-disk internal; address 127.0.0.1:700${minor}; }`;
     const link = async (minor: number, how: string) => {
@@ -147,7 +147,7 @@ describe('the node agent on a real kernel', () => {
     expect(await written()).toBe('kept');
   });
 
-  it('tells a thin pool that is full and a disk that has died from those that are well', async () => {
+  it('distinguishes a full thin pool and a failed disk from healthy ones', async () => {
     await guest.shell(
       `vgcreate -y thin ${diskOf('THIN')} && lvcreate -y --errorwhenfull y -L 32M -V 64M -T thin/pool -n volume && ! dd if=/dev/zero of=/dev/thin/volume bs=1M oflag=direct`,
     );
@@ -165,7 +165,7 @@ describe('the node agent on a real kernel', () => {
     });
   });
 
-  it('moves a thin pool to other disks while somebody uses it', async () => {
+  it('moves a thin pool to other disks while it is in use', async () => {
     await guest.shell(
       `vgcreate -y moved ${diskOf('POOL1')} && lvcreate -y -l 100%FREE -T moved/data && lvcreate -y -V 64M -T moved/data -n volume && mkfs.ext4 -q /dev/moved/volume && mount /dev/moved/volume /mnt && cp /init /mnt && sync`,
     );
@@ -179,7 +179,7 @@ describe('the node agent on a real kernel', () => {
     await guest.shell('echo 3 > /proc/sys/vm/drop_caches && cmp /init /mnt/init');
   });
 
-  it('makes a thin pool that was full take writes again, by a disk that an order had taken before it failed', async () => {
+  it('makes a full thin pool writable again with a disk that a failed command had already added', async () => {
     const pool = { kind: 'lvm-thin', group: 'thin', volume: 'pool' };
     await guest.shell(`vgextend thin ${diskOf('MORE')}`);
     expect(await guest.order({ do: 'compare', pool, disks: wanted('THIN', 'MORE') })).toEqual({
@@ -190,7 +190,7 @@ describe('the node agent on a real kernel', () => {
     await guest.shell('dd if=/dev/zero of=/dev/thin/volume bs=1M seek=60 count=4 oflag=direct');
   });
 
-  it('makes a mirror that outlives a disk, moves the mended half, and outlives the other one', async () => {
+  it('creates a mirror that survives a disk failure, and a second one after the repair', async () => {
     const pool = { kind: 'lvm-thin', group: 'safe', volume: 'data', mirror: true };
     const filled = "while dmsetup status --target raid | grep -qv ' AA '; do sleep 0.5; done";
     const pull = (serial: string) => `echo 1 > /sys/block/${nameOf(serial)}/device/delete`;
@@ -215,13 +215,13 @@ describe('the node agent on a real kernel', () => {
     );
   });
 
-  it('makes pools without LINSTOR, of LVM and of ZFS, and none of a disk that holds something', async () => {
+  it('creates LVM and ZFS pools without LINSTOR, and refuses a disk that is not empty', async () => {
     const thin = { kind: 'lvm-thin', group: 'local_a', volume: 'local_a_thinpool', isLocal: true };
     expect(await guest.order({ do: 'make', pool: thin, disks: wanted('NVME1') })).toEqual({
       state: 'fresh',
       obstacles: [],
     });
-    // The only ZFS that Debian has for this kernel, where Talos has its own.
+    // zfs-fuse is the only ZFS that Debian has for this kernel; Talos uses its own module.
     await guest.shell(
       'mkdir -p /usr/local/sbin /var/lock /var/run && ln -s /usr/lib/guest/zpool.sh /usr/local/sbin/zpool && zfs-fuse --no-kstat-mount </dev/null >/dev/null 2>&1; until zpool list; do sleep 0.5; done',
     );
@@ -237,7 +237,7 @@ describe('the node agent on a real kernel', () => {
     });
   });
 
-  it('tells an array and a ZFS pool that lack a disk', async () => {
+  it('reports a degraded RAID array and a degraded ZFS pool', async () => {
     await guest.shell(
       `mdadm --create /dev/md1 --run --metadata=1.2 --level=1 --raid-devices=2 ${diskOf('MD')} missing && zpool offline local_z ${diskOf('Z1')}`,
     );
@@ -249,7 +249,7 @@ describe('the node agent on a real kernel', () => {
     });
   });
 
-  it('replaces the lost half of a ZFS mirror and the living one, adds a pair, and keeps what is in it', async () => {
+  it('replaces the failed and the healthy disk of a ZFS mirror and adds a pair, keeping its data', async () => {
     const pool = { kind: 'zfs', group: 'local_z', volume: 'none', mirror: true, isLocal: true };
     await guest.shell('zfs create local_z/kept');
     for (const disks of [wanted('Z3', 'Z4'), wanted('Z3', 'Z4', 'Z5', 'Z6')])

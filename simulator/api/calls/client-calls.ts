@@ -6,7 +6,7 @@ import { issueLeaf } from '../../sim-pki.ts';
 import { requireControlPlane } from '../require-control-plane.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
-/** New keys for callers, and the META partition. */
+/** Client certificate generation and the META partition calls. */
 export function clientCalls(
   node: TalosNode,
 ): Pick<TalosHandlers<typeof MachineService>, 'generateClientConfiguration' | 'metaWrite' | 'metaDelete'> {
@@ -25,7 +25,7 @@ export function clientCalls(
       const wish = { subject: { O: [...roles] }, usage: 'client', names: [], hours } as const;
       const { cert, key } = await issueLeaf(authority, wish, node.host.clock);
       const base64 = (pem: string) => Buffer.from(pem).toString('base64');
-      // Go picks the parser by the label.
+      // Go selects the key parser by the PEM label.
       const talosKey = key.replaceAll('PRIVATE KEY', 'ED25519 PRIVATE KEY');
       const context = {
         endpoints: [node.address],

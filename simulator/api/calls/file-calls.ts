@@ -7,10 +7,10 @@ import type { TalosNode } from '../../node/talos-node.ts';
 import { filesOf } from '../node-files.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
-/** Go's mark of a directory, beside the permission bits. */
+/** Go's directory flag in a file mode. */
 const goDirectory = 0x8000_0000;
 
-/** What is on the node, as far as somebody looks there. */
+/** File API: list, read and copy the node's simulated files. */
 export function fileCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineService>, 'list' | 'read' | 'copy'> {
   return {
     async *list({ root, recurse, recursionDepth, types }) {
@@ -59,7 +59,7 @@ const missing = (path: string) => new Refusal(status.UNKNOWN, `lstat ${path}: no
 
 const padded = (bytes: Uint8Array) => Buffer.concat([bytes, Buffer.alloc((512 - (bytes.length % 512)) % 512)]);
 
-/** A binary stream as Talos sends it: cut anywhere. */
+/** Splits bytes into stream chunks at arbitrary boundaries, as Talos does. */
 export async function* pieces(bytes: Uint8Array): AsyncGenerator<{ bytes: Uint8Array }, void> {
   for (let start = 0; start < bytes.length; start += 32_768) yield { bytes: bytes.subarray(start, start + 32_768) };
 }

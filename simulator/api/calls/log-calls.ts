@@ -6,7 +6,7 @@ import type { LineLog } from '../../node/line-log.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
-/** What the node has to tell of itself: events, the kernel log, the logs of services. */
+/** Streams the node's events, kernel log and service logs. */
 export function logCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineService>, 'events' | 'dmesg' | 'logs'> {
   return {
     async *events(wish, { signal }) {
@@ -29,7 +29,7 @@ export function logCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineServ
   };
 }
 
-/** With a signal it goes on until that. */
+/** Yields the last lines of a log. With `until`, follows the log until that signal aborts. */
 async function* linesOf(log: LineLog, last: number, until: AbortSignal | undefined) {
   const queue = new MessageQueue<string>(until);
   for (const line of log.last(last)) queue.put(line);

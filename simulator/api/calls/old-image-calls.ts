@@ -5,7 +5,7 @@ import type { TalosNode } from '../../node/talos-node.ts';
 import { digested, imagesIn, storeOf, versionOf } from '../image-store.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
-/** Images as Talos before 1.13 has them: the namespace alone says in which containerd. */
+/** The image API of Talos before 1.13, where the namespace alone selects the containerd instance. */
 export function oldImageCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineService>, 'imageList' | 'imagePull'> {
   const store = (namespace: ContainerdNamespace) =>
     storeOf(node, { $typeName: 'common.ContainerdInstance', driver: ContainerDriver.CRI, namespace });

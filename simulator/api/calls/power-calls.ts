@@ -18,7 +18,10 @@ type PowerHandlers = Pick<
   'reboot' | 'shutdown' | 'reset' | 'rollback' | 'upgrade'
 >;
 
-/** What takes the node down. The reply comes before the action, and says nothing of whether another one holds the node. */
+/**
+ * Calls that take the node down. The reply precedes the action and does not reveal whether another sequence is already
+ * running.
+ */
 export function powerCalls(node: TalosNode): PowerHandlers {
   const installed = () => {
     const install = node.systemDisk?.install;
@@ -61,12 +64,12 @@ export function powerCalls(node: TalosNode): PowerHandlers {
         throw new Refusal(status.UNKNOWN, 'previous UKI not found');
       }
       install.boot.rollBack();
-      // Its events carry no actor, and its reply names none.
+      // A rollback has no actor ID, neither in its events nor in its reply.
       call.afterReply(() => node.act({ sequence: 'reboot', actorId: '', stage: 'rebooting', end: 'kexec' }));
       return { messages: [{}] };
     },
 
-    /** Answered when the image is there and etcd could go without this node. */
+    /** Replies once the image is pulled and etcd can tolerate the loss of this node. */
     async upgrade({ image, stage, force, preserve, rebootMode }, call) {
       const install = installed();
       const version = versionOf(image);
@@ -93,7 +96,7 @@ export function powerCalls(node: TalosNode): PowerHandlers {
   };
 }
 
-/** Of two members none may go, and of more none while another one is not well. */
+/** Refuses the upgrade if etcd has exactly two members, or if any member is down or a learner. */
 async function refuseUpgradeByEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
   const refuse = (why: string) => new Refusal(status.UNKNOWN, `error validating etcd for upgrade: ${why}`);
   const members = (await wholeEtcd(node, signal)).listed;
@@ -106,7 +109,7 @@ async function refuseUpgradeByEtcd(node: TalosNode, signal: AbortSignal): Promis
   throw refuse(`etcd member ${name} is not healthy; all members must be healthy to perform an upgrade`);
 }
 
-/** What a reset does to the disks, once nothing runs any more; throws for a request that makes no sense. */
+/** Returns the wipe that a reset performs after all services have stopped. Throws for an invalid request. */
 function planWipe(node: TalosNode, request: ResetRequest): () => void {
   const { mode, systemPartitionsToWipe, userDisksToWipe } = request;
   const labels = systemPartitionsToWipe.filter(({ wipe }) => wipe).map(({ label }) => label);

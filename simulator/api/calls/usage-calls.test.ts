@@ -13,7 +13,7 @@ afterAll(() => lone.close());
 const call = { roles: [], signal: new AbortController().signal, afterReply: () => undefined };
 const request = <Name extends 'diskUsage' | 'mounts'>(name: Name) => usageCalls(lone.node)[name]!;
 
-it('counts in a directory what is in all directories below it, and tells it after them', async () => {
+it('reports a directory after its contents, with their total size', async () => {
   const wish = { paths: ['/sys', '/absent'], all: true, recursionDepth: 0, $typeName: 'machine.DiskUsageRequest' };
   const told = await Array.fromAsync(request('diskUsage')(wish as never, call));
   const [variable, ...folders] = told.slice(0, -1);

@@ -14,12 +14,12 @@ type UsageHandlers = Pick<
   'containers' | 'diskUsage' | 'memory' | 'mounts' | 'netstat' | 'processes' | 'stats'
 >;
 
-/** Where Talos mounts its partitions. */
+/** Mount points of the Talos partitions. */
 const mountPoints: Readonly<Record<string, string>> = { EPHEMERAL: '/var', STATE: '/system/state' };
 
-/** What runs on the node, and what that takes. */
+/** Process, container and resource usage calls. */
 export function usageCalls(node: TalosNode): UsageHandlers {
-  /** Talos runs services in containers of its own; pods are not simulated as containers. */
+  /** Lists Talos system containers only; pods are not simulated as containers. */
   const containers = (namespace: string) =>
     namespace === 'system' ? processesOf(node).filter(({ image, name }) => image !== undefined || name === 'apid') : [];
   return {
@@ -52,7 +52,7 @@ export function usageCalls(node: TalosNode): UsageHandlers {
           yield { name: root, relativeName: root, error: `lstat ${root}: no such file or directory` };
           continue;
         }
-        // A directory comes behind what is in it, since only then its size is known.
+        // A directory follows its contents, because its size is known only then.
         const below = files.filter(([path]) => inside(path, root)).toSorted(([one], [other]) => (one < other ? 1 : -1));
         for (const [path, file] of below) {
           const relativeName = path === root ? '.' : path.slice(root.length + 1);
@@ -84,7 +84,7 @@ export function usageCalls(node: TalosNode): UsageHandlers {
     },
 
     netstat({ filter }) {
-      // Nobody is connected but the caller, and that lasts no longer than the call.
+      // Established connections are not simulated: the only one would be the caller's.
       const listening = filter === Filter.CONNECTED ? [] : processesOf(node);
       const records = listening.flatMap(({ pid, name, ports }) =>
         ports.map((localport) => ({

@@ -9,7 +9,7 @@ import { pace } from '../../time/pace.ts';
 import { digested, imagesIn, storeOf, versionOf } from '../image-store.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
-/** machine.ImageService, Talos 1.13 and newer. A registry has every image whose tag is a Talos version. */
+/** machine.ImageService (Talos 1.13 and later). Any image whose tag is a Talos version can be pulled. */
 export function imageHandlers(node: TalosNode): TalosHandlers<typeof ImageService> {
   const { clock, random } = node.host;
   return {

@@ -10,11 +10,11 @@ import { Refusal, type TalosCall, type TalosHandlers } from '../talos-call.ts';
 
 const busy = new WeakSet<TalosNode>();
 
-/** machine.LifecycleService, Talos 1.13 and newer. The status is OK however the installer ended. */
+/** machine.LifecycleService (Talos 1.13 and later). The gRPC status is OK whatever the installer's exit code. */
 export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof LifecycleService> {
   const { clock, random, disks } = node.host;
 
-  /** `write` says what it did, after which the installer is done. */
+  /** Runs the installer. `write` changes the disk and returns its log lines. */
   async function* run(image: string, { signal }: TalosCall, write: (version: string) => readonly string[]) {
     if (busy.has(node)) throw new Refusal(status.FAILED_PRECONDITION, 'another installation is in progress');
     busy.add(node);
@@ -76,7 +76,7 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
   };
 }
 
-/** In pieces of a pipe, which are not lines: 512 bytes. */
+/** Streams output in 512-byte chunks that, like reads from a pipe, ignore line boundaries. */
 function* output(text: string) {
   for (let at = 0; at < text.length; at += 512) {
     yield { progress: { response: { case: 'message' as const, value: text.slice(at, at + 512) } } };

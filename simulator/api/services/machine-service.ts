@@ -14,7 +14,7 @@ import { usageCalls } from '../calls/usage-calls.ts';
 import { requireControlPlane } from '../require-control-plane.ts';
 import type { TalosHandlers } from '../talos-call.ts';
 
-/** machine.MachineService: every call that our client has, and those of people who look around. */
+/** machine.MachineService: every call that the Rackwright client makes, plus common talosctl diagnostics. */
 export function machineHandlers(node: TalosNode): TalosHandlers<typeof MachineService> {
   const { machine, counters } = node.host;
   return {

@@ -13,7 +13,7 @@ import { apiAt } from '../node-apis.ts';
 import { requireControlPlane } from '../require-control-plane.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
-/** storage.StorageService: every device is looked at before the first is wiped. */
+/** storage.StorageService. All devices are validated before the first is wiped. */
 export function storageHandlers(node: TalosNode): TalosHandlers<typeof StorageService> {
   const { disks } = node.host;
   return {
@@ -60,7 +60,7 @@ function noDisk(device: string): Refusal {
     : new Refusal(status.NOT_FOUND, `blockdevice "${device}" not found`);
 }
 
-/** The volume of Talos that is in the way: of a whole disk the first one, of a partition its own. */
+/** The Talos volume that uses a partition, or the first one that uses the disk. */
 const volumeOn = (node: TalosNode, disk: SimDisk, partition: number | undefined): string | undefined =>
   readyVolumes(node).find(({ on }) => on?.disk === disk && (partition ?? on.partition) === on.partition)?.id;
 
@@ -84,7 +84,7 @@ export function arrayHandlers(): TalosHandlers<typeof MDService> {
   };
 }
 
-/** Talos asks the time server while it answers, and has nothing to say without it. */
+/** time.TimeService. Each call queries the NTP server and fails if it is unreachable. */
 export function timeHandlers(node: TalosNode): TalosHandlers<typeof TimeService> {
   const { clock, time } = node.host;
   const answer = (server: string) => {
@@ -96,7 +96,7 @@ export function timeHandlers(node: TalosNode): TalosHandlers<typeof TimeService>
   return { time: () => answer('time.cloudflare.com'), timeCheck: ({ server }) => answer(server) };
 }
 
-/** Of Talos' some two hundred controllers two, whose resources the node shows. */
+/** inspect.InspectService, with two of the roughly 200 Talos controllers. The node serves their resources. */
 export function inspectHandlers(): TalosHandlers<typeof InspectService> {
   const edge = (controllerName: string, edgeType: EdgeType, resourceType: string) => ({
     ...{ controllerName, edgeType, resourceType, resourceNamespace: 'runtime', resourceId: '' },
@@ -117,7 +117,7 @@ export function inspectHandlers(): TalosHandlers<typeof InspectService> {
   };
 }
 
-/** Of the many checks of Talos: etcd, and who runs. */
+/** cluster.ClusterService, with two of the Talos health checks: etcd is healthy and all nodes are running. */
 export function clusterHandlers(node: TalosNode): TalosHandlers<typeof ClusterService> {
   const { clock, fabric } = node.host;
   return {

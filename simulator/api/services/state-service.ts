@@ -14,7 +14,7 @@ import type { ResourceChange } from '../../resources/resource-table.ts';
 import { isSensitive, isServed } from '../../resources/resource-types.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from '../talos-call.ts';
 
-/** COSI's reading side as apid offers it. There are no labels in the simulation, and no bookmarks. */
+/** The read-only COSI State API of apid. Labels and bookmarks are not simulated. */
 export function stateHandlers(node: TalosNode): TalosHandlers<typeof State> {
   const check = ({ roles }: TalosCall, type: string, labelQueries: number) => {
     if (isSensitive(type, node.version) && !roles.includes('os:admin')) {
@@ -90,6 +90,6 @@ export function stateHandlers(node: TalosNode): TalosHandlers<typeof State> {
   };
 }
 
-/** What a watch of something absent begins with: its name, and a spec with nothing in it. */
+/** The first event in a watch of a missing resource: its metadata and an empty spec. */
 const tombstone = (namespace: string, type: string, id: string): Resource =>
   create(ResourceSchema, { metadata: { namespace, type, id, version: 'undefined', phase: 'running' }, spec: {} });

@@ -25,7 +25,7 @@ const there: FluxSource = { kind: 'OCIRepository', url: 'oci://10.0.0.2/rack', t
 let life = new AbortController();
 afterEach(() => life.abort());
 
-/** A rack with one node and Flux's objects, in virtual time: minutes pass in a moment. */
+/** A single-node cluster with the Flux objects, running in virtual time. */
 function rack({
   cni,
   objects = release,
@@ -90,7 +90,7 @@ const arranged = (objects = release) => arrangeFlux(objects, { cni: 'none', dnsD
 const ready = 'ready';
 
 describe('runFlux', () => {
-  it('brings an arranged Flux up before the network, and the network with it', async () => {
+  it('starts Flux, adapted to the host network, before the CNI and installs the CNI with it', async () => {
     const one = rack({ cni: 'none', objects: arranged(), networkAfter: seconds(20) });
     await one.install();
     expect(await one.passes(seconds(10), () => one.state().kustomization === ready)).toBe(true);
@@ -102,7 +102,7 @@ describe('runFlux', () => {
     expect(await one.passes(seconds(30), () => one.state().node === ready)).toBe(true);
   });
 
-  it('brings the release up as it is where there is a network', async () => {
+  it('starts the unmodified Flux release when a CNI is present', async () => {
     const one = rack({ cni: 'flannel' });
     await one.install();
     await one.passes(seconds(10));
@@ -114,7 +114,7 @@ describe('runFlux', () => {
     });
   });
 
-  it('never brings the release up as it is where there is no network', async () => {
+  it('never starts the unmodified Flux release without a CNI', async () => {
     const one = rack({ cni: 'none', networkAfter: seconds(1) });
     await one.install();
     await one.passes(seconds(120));
@@ -130,11 +130,11 @@ describe('runFlux', () => {
   it.each([
     ['the privileged namespace', replaced('pod-security.kubernetes.io/enforce', 'x'), 'PodSecurity'],
     ['the quota', arranged().filter((object) => object.kind !== 'ResourceQuota'), 'quota'],
-    ['the account', arranged().filter((object) => object.kind !== 'ServiceAccount'), 'service account'],
+    ['the ServiceAccount', arranged().filter((object) => object.kind !== 'ServiceAccount'), 'service account'],
     ['the toleration', replaced('node.kubernetes.io/not-ready', 'x'), '0 of 1'],
-    ['ports of their own', replaced('"containerPort":9793', '"containerPort":9791'), '0 of 1'],
-    ['the way to the API', replaced('KUBERNETES_SERVICE_HOST', 'X'), '0 of 1'],
-  ])('never brings it up without %s', async (_, objects, why) => {
+    ['distinct ports', replaced('"containerPort":9793', '"containerPort":9791'), '0 of 1'],
+    ['the API server address', replaced('KUBERNETES_SERVICE_HOST', 'X'), '0 of 1'],
+  ])('never starts Flux without %s', async (_, objects, why) => {
     const one = rack({ cni: 'none', objects });
     await one.install();
     await one.passes(seconds(120));
@@ -142,7 +142,7 @@ describe('runFlux', () => {
     expect(one.state().kustomization).not.toBe(ready);
   });
 
-  it('keeps a source that is nowhere from being ready, and says why', async () => {
+  it('reports a missing source as not ready, with the reason', async () => {
     const one = rack({ cni: 'flannel' });
     await one.install({ ...there, url: 'oci://10.0.0.2/missing' });
     await one.passes(seconds(120));
@@ -150,7 +150,7 @@ describe('runFlux', () => {
     expect(one.state().kustomization).toContain('ArtifactFailed');
   });
 
-  it('keeps a source from being ready while its secret is not there', async () => {
+  it('reports a source as not ready while its Secret is missing', async () => {
     const one = rack({ cni: 'flannel' });
     await one.install({
       kind: 'GitRepository',
@@ -165,7 +165,7 @@ describe('runFlux', () => {
     expect(await one.passes(seconds(60), () => one.state().kustomization === ready)).toBe(true);
   });
 
-  it('leaves alone what is suspended', async () => {
+  it('does not reconcile suspended objects', async () => {
     const one = rack({ cni: 'flannel' });
     await one.install();
     const { kustomization } = fluxObjects(there);

@@ -11,9 +11,9 @@ import { pullChart } from './pull-chart.ts';
 export interface FluxOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** How long each thing takes that takes time: a pod to start, a source to be fetched, a Kustomization to be applied. */
+  /** Duration of each simulated operation: starting a pod, fetching a source, applying a Kustomization. */
   readonly moment?: Millis;
-  /** What Flux applies brings the pod network: nodes become Ready this long after the first Kustomization is. */
+  /** Simulates a CNI installed by Flux: nodes become Ready this long after the first Kustomization does. */
   readonly networkAfter?: Millis;
 }
 
@@ -22,14 +22,14 @@ const sourceVersion = 'source.toolkit.fluxcd.io/v1';
 const kustomizeVersion = 'kustomize.toolkit.fluxcd.io/v1';
 
 /**
- * Plays the part of the cluster around Flux until the signal: Deployments get pods when they can run (podProblem), and
- * the source, kustomize and helm controllers work on their objects while such a Deployment holds them. Ends when aborted.
+ * Simulates Flux until the signal aborts. Deployments become available unless `podProblem` reports a reason, and the
+ * source, kustomize and helm controllers reconcile their objects while their Deployment is available.
  */
 export async function runFlux(store: KubeStore, options: FluxOptions): Promise<void> {
   const { clock, signal } = options;
   const moment = options.moment ?? seconds(1);
   const since = new Map<string, Millis>();
-  /** Whether something has been so for a moment without a break. */
+  /** Whether a condition has held continuously for `span`. */
   const hasLasted = (what: string, isSo: boolean, span: Millis = moment) => {
     if (!isSo) since.delete(what);
     else if (!since.has(what)) since.set(what, clock.monotonic());
@@ -80,10 +80,10 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
     const now = clock.now().toISOString();
     const { generation } = object.metadata;
     const before = digList(object, 'status', 'conditions') as readonly object[];
-    // As in life: the generation is not called seen before the work on it has succeeded.
+    // As in Flux, observedGeneration advances only after a successful reconciliation.
     const seen = dig(object, 'status', 'observedGeneration') ?? -1;
     if (dig(object, 'spec', 'suspend') === true) {
-      // What is ready and suspended is called seen with every change, though nothing is done for it.
+      // A suspended object that was ready still advances observedGeneration on every change, without being reconciled.
       const isCalledSeen = object.kind === 'Kustomization' ? conditionIs(object, 'Ready', 'True') : before.length > 0;
       write(store, object, { observedGeneration: isCalledSeen ? generation : seen, conditions: before }, manager, now);
       return;
@@ -96,7 +96,7 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
       ...one,
       observedGeneration: generation,
     }));
-    // An artifact of before stays, and what is said of it.
+    // An earlier artifact and its condition are retained.
     const kept = before.filter((one) => dig(one, 'type') === 'ArtifactInStorage' && !isDone);
     write(
       store,
@@ -131,7 +131,7 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
   }
 }
 
-/** Writes a status when it says something else than before; conditions keep the time of their last turn. */
+/** Writes the status if it changed. Conditions keep their lastTransitionTime until their status changes. */
 function write(
   store: KubeStore,
   object: KubeObject,
@@ -177,7 +177,7 @@ function deploymentStatus(deployment: KubeObject, isUp: boolean, problem: string
   };
 }
 
-/** Names of the controllers whose Deployment is available, by their images. */
+/** The controllers whose Deployment is available, named by their images. */
 function containersUp(store: KubeStore): ReadonlySet<string> {
   return new Set(
     store

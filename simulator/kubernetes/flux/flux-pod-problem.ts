@@ -5,10 +5,9 @@ const critical = ['system-node-critical', 'system-cluster-critical'];
 const notReady = 'node.kubernetes.io/not-ready';
 
 /**
- * Why the pod of a Deployment cannot run here, as a cluster would show it in the end; `undefined` when it can. These
- * are the rules on which a Flux that comes before the pod network founders: Pod Security of Talos, the priority
- * admission, the service account, the taint of a node without a network, the sandbox that waits for a network, host
- * ports that are taken, and an API that is out of reach.
+ * Why a Deployment's pod cannot run, worded as a real cluster reports it; `undefined` if it can. Covers what blocks
+ * Flux before a CNI exists: the Talos Pod Security defaults, priority admission, the ServiceAccount, the not-ready
+ * taint, the pod sandbox, host port conflicts and an unreachable API server.
  */
 export function podProblem(deployment: KubeObject, store: KubeStore): string | undefined {
   const pod = dig(deployment, 'spec', 'template', 'spec');
@@ -47,7 +46,7 @@ const allows = (quota: KubeObject, priority: string) =>
     (one) => dig(one, 'scopeName') === 'PriorityClass' && digList(one, 'values').includes(priority),
   );
 
-/** What ends the containers of a pod on the host network: they share its ports, and have no Service network yet. */
+/** Why the containers of a host-network pod crash: they share the host's ports, and there is no Service network yet. */
 function hostProblem(pod: unknown, hasNetwork: boolean): string | undefined {
   const seen = new Map<unknown, string>();
   for (const container of digList(pod, 'containers')) {

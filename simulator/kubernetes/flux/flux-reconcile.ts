@@ -9,12 +9,12 @@ export interface FluxCondition {
 }
 
 /**
- * What one look of a controller at its object comes to, with the conditions and words of source-controller and
- * kustomize-controller 1.9. `onTheWay`: what is written while the work of a look that succeeds is being done.
+ * The result of one reconciliation, with the conditions and messages of source-controller and kustomize-controller 1.9.
+ * `onTheWay` holds the conditions shown while a successful reconciliation is in progress.
  */
 export type Outcome = { readonly status: object; readonly conditions: readonly FluxCondition[] } & (
   | { readonly ready: true; readonly onTheWay: readonly FluxCondition[] }
-  /** `seen`: it will not be tried again as it is. */
+  /** `seen`: the object is stalled and is not retried until it changes. */
   | { readonly ready: false; readonly seen?: true }
 );
 
@@ -36,7 +36,7 @@ const progressing = (doing: string, said = doing): FluxCondition[] => [
   { type: 'Ready', status: 'Unknown', reason: 'Progressing', message: said },
 ];
 
-/** Whether a source can be fetched here: nothing is fetched, but a URL with `missing` in it is nowhere. */
+/** Reconciles a source without fetching anything. A URL that contains `missing` is reported as not found. */
 export function fetchSource(source: KubeObject, store: KubeStore, now: string): Outcome {
   const url = digText(source, 'spec', 'url') ?? '';
   const { name, namespace } = source.metadata;
@@ -92,8 +92,8 @@ export function fetchSource(source: KubeObject, store: KubeStore, now: string): 
 }
 
 /**
- * Whether a Kustomization can be applied: its source has an artifact, and what it depends on is ready at that revision. A path
- * with `missing` in it is not in the artifact, and what is at one with `broken` cannot be built.
+ * Reconciles a Kustomization. It is ready once its source has an artifact and its dependencies are ready at that
+ * revision. A path that contains `missing` is not found, and one that contains `broken` fails to build.
  */
 export function applyKustomization(kustomization: KubeObject, store: KubeStore): Outcome {
   const { namespace } = kustomization.metadata;
@@ -147,7 +147,7 @@ export function applyKustomization(kustomization: KubeObject, store: KubeStore):
   };
 }
 
-/** How soon a Kustomization looks again for what it waits for. */
+/** The kustomize-controller's `--requeue-dependency` interval. */
 function requeueOf(store: KubeStore): string {
   const containers = store
     .all('apps/v1', 'Deployment', { namespace: 'flux-system' })
@@ -159,7 +159,7 @@ function requeueOf(store: KubeStore): string {
   );
 }
 
-/** 64 hex digits that are the same for the same text (FNV-1a over four seeds, twice). */
+/** A deterministic 64-digit hex digest of a text (FNV-1a with eight seeds). */
 function digestOf(text: string): string {
   return [...Array(8).keys()]
     .map((seed) => {

@@ -5,7 +5,7 @@ import { dig, digList, digText, type KubeObject } from '../../../cluster/kube/ku
 import type { KubeStore } from '../objects/kube-store.ts';
 import type { Outcome } from './flux-reconcile.ts';
 
-/** Groups of the kinds that the chart of a component defines. No chart is fetched or rendered here. */
+/** The API group of the CRDs in each component's chart. No chart is fetched or rendered. */
 const definedBy: Readonly<Record<string, string>> = {
   'cert-manager': 'cert-manager.io',
   linstor: 'piraeus.io',
@@ -13,15 +13,15 @@ const definedBy: Readonly<Record<string, string>> = {
   'snapshot-controller': 'snapshot.storage.k8s.io',
 };
 
-/** The conditions by which objects say that their operator has done its work. */
+/** The condition that an operator sets on each kind once it is reconciled. */
 const doneBy: readonly (readonly [apiVersion: string, kind: string, condition: string])[] = [
   ['cert-manager.io/v1', 'ClusterIssuer', 'Ready'],
   ['piraeus.io/v1', 'LinstorCluster', 'Available'],
 ];
 
 /**
- * Whether a release can be installed, in the words of helm-controller 1.6: its source is ready, and its namespace is there, which
- * nobody else makes.
+ * Reconciles a HelmRelease with the messages of helm-controller 1.6. The source must be ready and the target namespace
+ * must already exist.
  */
 export function installRelease(release: KubeObject, store: KubeStore): Outcome {
   const of = (...path: string[]) => digText(release, 'spec', ...path) ?? '';
@@ -59,7 +59,7 @@ export function installRelease(release: KubeObject, store: KubeStore): Outcome {
   };
 }
 
-/** What releases that are installed bring with them: definitions, and operators that do at once what they are for. */
+/** Simulates installed releases: creates their CRDs and marks their custom resources as reconciled at once. */
 export function runReleased(store: KubeStore): void {
   const releases = store.all('helm.toolkit.fluxcd.io/v2', 'HelmRelease').filter((one) => says(one, 'Released'));
   for (const definition of releases.flatMap(({ metadata }) => definitionsOf(metadata.name))) {
@@ -81,7 +81,7 @@ const says = (object: KubeObject, type: string) =>
 
 let read: readonly KubeObject[] | undefined;
 
-/** The real definitions that the chart of a component brings, of the kinds that we make objects of. */
+/** The real CRDs from a component's chart, limited to the kinds that Rackwright creates. */
 function definitionsOf(component: string): readonly KubeObject[] {
   const group = definedBy[component];
   if (group === undefined) return [];

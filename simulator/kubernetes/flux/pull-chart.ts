@@ -2,7 +2,7 @@ import { dig, digText, type KubeObject } from '../../../cluster/kube/kube-object
 import type { KubeStore } from '../objects/kube-store.ts';
 import type { Outcome } from './flux-reconcile.ts';
 
-/** A HelmChart is there once its repository is. Nothing is fetched. */
+/** Reconciles a HelmChart without fetching anything: it is ready once its repository has an artifact. */
 export function pullChart(chart: KubeObject, store: KubeStore): Outcome {
   const of = (...path: string[]) => digText(chart, 'spec', ...path) ?? '';
   const [kind, name] = [of('sourceRef', 'kind'), of('sourceRef', 'name')];

@@ -5,12 +5,12 @@ import type { KubeStore } from './kube-store.ts';
 const tooMany = (message: string) => new KubeError(429, 'TooManyRequests', message);
 
 /**
- * What the API does for `POST …/pods/NAME/eviction`: a pod that runs goes only when its disruption budget has room, as the
- * controller of budgets last wrote it; a budget that the controller has not seen has none.
+ * Handles `POST …/pods/NAME/eviction`. A running pod is evicted only if the status of its PodDisruptionBudget allows a
+ * disruption. A PodDisruptionBudget that the controller has not observed allows none.
  */
 export function evictPod(store: KubeStore, pod: KubeObject): void {
   const { name, namespace = 'default' } = pod.metadata;
-  // Nobody writes the status of a pod here: one that was given to a node runs.
+  // Pod status is often unset in the simulator, so a pod without a phase counts as Running.
   if (!['Pending', 'Succeeded', 'Failed'].includes(digText(pod, 'status', 'phase') ?? 'Running')) {
     const budget = store.all('policy/v1', 'PodDisruptionBudget', { namespace }).find((one) => covers(one, pod));
     if (budget !== undefined) takeRoom(store, budget);

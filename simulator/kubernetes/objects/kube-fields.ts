@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 
 /**
- * An object seen as leaves: the paths of `managedFields` (Kubernetes' FieldsV1) and their values. A step of a path is
- * `f:name` for a field, `k:{"name":"x"}` for an item of a list with a key, `v:"x"` for a member of a set. Lists that
- * are not in the tables are one leaf, as lists without a schema are in Kubernetes.
+ * An object flattened into `managedFields` paths (FieldsV1) and their values. A path step is `f:name` for a field,
+ * `k:{"name":"x"}` for a keyed list item, or `v:"x"` for a set member. Lists not in the tables below are atomic, like
+ * schemaless lists in Kubernetes.
  */
 export type Leaves = ReadonlyMap<string, Leaf>;
 export interface Leaf {
@@ -35,7 +35,7 @@ const sets = new Set(['finalizers']);
 export const isJson = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The fields by which items of this list are told apart; `undefined` when there are none. */
+/** The key fields of a list's items; `undefined` if the list is not keyed. */
 export function listKeysOf(field: string, list: readonly unknown[]): readonly string[] | undefined {
   if (list.length === 0 || !list.every(isJson)) return undefined;
   const known = listKeys[field];
@@ -46,7 +46,7 @@ export function listKeysOf(field: string, list: readonly unknown[]): readonly st
 const itemStep = (item: Json, keys: readonly string[]) =>
   `k:${JSON.stringify(Object.fromEntries(keys.filter((key) => key in item).map((key) => [key, item[key]])))}`;
 
-/** Every leaf of an object; the identity that nobody owns (apiVersion, kind, name and what the server writes) is left out. */
+/** Every leaf of an object, except fields that have no owner: apiVersion, kind, name and server-set metadata. */
 export function leavesOf(object: object): Leaves {
   const leaves = new Map<string, Leaf>();
   const walk = (value: unknown, path: readonly string[], field: string) => {
@@ -78,7 +78,7 @@ export function leavesOf(object: object): Leaves {
   return leaves;
 }
 
-/** Writes one leaf into the object, making what is missing on the way. Mutates. */
+/** Writes one leaf into the object in place, creating missing parents. */
 export function writeLeaf(object: Json, { path, value }: Leaf): void {
   let at: unknown = object;
   path.forEach((step, index) => {
@@ -87,7 +87,7 @@ export function writeLeaf(object: Json, { path, value }: Leaf): void {
     const empty = next === undefined || next.startsWith('f:') ? {} : [];
     if (step.startsWith('f:') && isJson(at)) {
       const name = step.slice(2);
-      // An empty map says only that the field is there: it takes nothing away from one that others have filled.
+      // An empty map only asserts that the field exists; it does not clear entries set by other managers.
       const isThere = isLast && isJson(value) && Object.keys(value).length === 0 && isJson(at[name]);
       if (isLast && !isThere) at[name] = value;
       else if (isThere) return;
@@ -105,9 +105,9 @@ export function writeLeaf(object: Json, { path, value }: Leaf): void {
   });
 }
 
-/** Takes leaves out of the object, and what is empty after that. Mutates. */
+/** Removes leaves from the object in place, along with parents that become empty. */
 export function removeLeaves(object: Json, paths: readonly (readonly string[])[]): void {
-  // An item of a list is found by its key, which therefore goes last.
+  // List items are located by their key, so key fields are removed last.
   const isKey = (path: readonly string[]) => {
     const item = path.at(-2) ?? '';
     return item.startsWith('k:') && (path.at(-1) ?? '').slice(2) in (JSON.parse(item.slice(2)) as Json);

@@ -66,7 +66,7 @@ export const builtInKinds: readonly KindInfo[] = [
   ...served('apiextensions.k8s.io/v1', 'Cluster', { CustomResourceDefinition: 'customresourcedefinitions' }),
 ];
 
-/** The kinds that a CustomResourceDefinition adds: one a served version. */
+/** The kinds that a CustomResourceDefinition adds, one per served version. */
 export function kindsOfDefinition(crd: KubeObject): KindInfo[] {
   const text = (...path: string[]) => digText(crd, 'spec', ...path) ?? '';
   return digList(crd, 'spec', 'versions')

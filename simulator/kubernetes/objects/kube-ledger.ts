@@ -7,13 +7,13 @@ import type { Owners } from './kube-ownership.ts';
 import { hasFinalizers, withServerFields } from './kube-server-fields.ts';
 import { ObjectShelf, resourceOf, type Stored, shown, stored } from './object-shelf.ts';
 
-/** What became of a write. */
+/** The result of a write. */
 export interface Written {
   readonly what: Change['type'] | 'SAME';
   readonly object: KubeObject;
 }
 
-/** The objects of a Kubernetes API in their last version, and every change of them with the number that it has. */
+/** Stores the latest version of each object and logs every change with its resourceVersion. */
 export class KubeLedger {
   readonly log = new KubeWatchLog();
   readonly objects = new ObjectShelf();
@@ -29,7 +29,7 @@ export class KubeLedger {
     return this.#resourceVersion;
   }
 
-  /** As Kubernetes writes times. */
+  /** The current time as a Kubernetes timestamp. */
   get now(): string {
     return this.#clock
       .now()
@@ -37,7 +37,10 @@ export class KubeLedger {
       .replace(/\.\d+Z$/, 'Z');
   }
 
-  /** A version of its own for what is another than before. What is to be deleted goes with its last finalizer. */
+  /**
+   * Stores an object, with a new resourceVersion if it changed. A terminating object is deleted once its last finalizer
+   * is removed.
+   */
   write(kind: KindInfo, wished: KubeObject, owners: Owners, isDryRun: boolean): Written {
     const { name, namespace } = wished.metadata;
     const before = this.objects.get(kind, namespace, name);

@@ -20,13 +20,13 @@ const apply = (was: { object: KubeObject; owners: Owners }, wished: KubeObject, 
 const fresh = { object: nothing, owners: [] };
 
 describe('applyFields', () => {
-  it('lets two managers own different fields, also of one list with keys', () => {
+  it('lets two managers own different fields, including items of one keyed list', () => {
     const ours = apply(fresh, pod({ name: 'a', image: 'x' }), 'a');
     const both = apply(ours, pod({ name: 'b', image: 'y' }), 'b');
     expect(both.object).toEqual(pod({ name: 'a', image: 'x' }, { name: 'b', image: 'y' }));
   });
 
-  it('refuses a value that another manager gave otherwise, and names both', () => {
+  it('rejects a value that conflicts with another manager\'s, naming the manager and the field', () => {
     const ours = apply(fresh, pod({ name: 'a', image: 'x' }), 'first');
     try {
       apply(ours, pod({ name: 'a', image: 'y' }), 'second');
@@ -40,7 +40,7 @@ describe('applyFields', () => {
     expect.assertions(2);
   });
 
-  it('takes the field when forced, and the other owns it no more', () => {
+  it('transfers ownership of a field when forced', () => {
     const ours = apply(fresh, pod({ name: 'a', image: 'x' }), 'first');
     const forced = apply(ours, pod({ name: 'a', image: 'y' }), 'second', true);
     expect(forced.object).toEqual(pod({ name: 'a', image: 'y' }));
@@ -50,33 +50,33 @@ describe('applyFields', () => {
     });
   });
 
-  it('lets two managers agree on a value, and keeps it until the last one lets go', () => {
+  it('shares a field between managers with the same value, until the last one drops it', () => {
     const both = apply(apply(fresh, deployment({ replicas: 2 }), 'a'), deployment({ replicas: 2 }), 'b');
     const one = apply(both, deployment({ paused: true }), 'a');
     expect(one.object).toEqual(deployment({ replicas: 2, paused: true }));
     expect(apply(one, deployment({ paused: true }), 'b').object).toEqual(deployment({ paused: true }));
   });
 
-  it('removes an item of a list when its only owner does not name it any more', () => {
+  it('removes a list item that its only owner no longer applies', () => {
     const two = apply(fresh, pod({ name: 'a', image: 'x' }, { name: 'b', image: 'y' }), 'a');
     expect(apply(two, pod({ name: 'b', image: 'y' }), 'a').object).toEqual(pod({ name: 'b', image: 'y' }));
   });
 
-  it('takes a list without keys as one value', () => {
+  it('treats a list without keys as atomic', () => {
     const args = (...list: string[]) => pod({ name: 'a', args: list });
     const ours = apply(fresh, args('1'), 'a');
     expect(apply(ours, args('1', '2'), 'a').object).toEqual(args('1', '2'));
     expect(() => apply(ours, args('2'), 'b')).toThrow('conflict with "a"');
   });
 
-  it('does not empty what others filled by naming it empty', () => {
+  it('does not clear other managers\' entries when an empty map is applied', () => {
     const ours = apply(fresh, deployment({ strategy: { type: 'Recreate' } }), 'a');
     expect(apply(ours, deployment({ strategy: {} }), 'b').object).toEqual(
       deployment({ strategy: { type: 'Recreate' } }),
     );
   });
 
-  it('asks nobody for a plain write, which then owns what it changed', () => {
+  it('lets an update take ownership of the fields it changes without a conflict', () => {
     const ours = apply(fresh, deployment({ replicas: 1, paused: true }), 'a');
     const next = deployment({ replicas: 5, paused: true });
     const owners = updateFields(ours.object, next, ours.owners, {
@@ -93,7 +93,7 @@ describe('applyFields', () => {
     );
   });
 
-  it('shows ownership in the form of the API', () => {
+  it('reports ownership as managedFields', () => {
     const { owners } = apply(fresh, pod({ name: 'a', image: 'x' }), 'a');
     expect(managedFieldsOf(owners)).toEqual([
       {
@@ -123,7 +123,7 @@ describe('leaves', () => {
   }));
   const specs = fc.dictionary(fc.constantFrom('a', 'b', 'c'), value.any, { minKeys: 1, maxKeys: 3 });
 
-  it('make the same object again when they are written, and nothing is left when they are removed', () => {
+  it('rebuild the object when written, and empty it when removed', () => {
     fc.assert(
       fc.property(specs, (spec) => {
         const leaves = [...leavesOf(deployment(spec)).values()];

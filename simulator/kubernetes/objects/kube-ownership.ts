@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../cluster/kube/kube-object.ts';
 import { fieldsV1, type Leaves, leavesOf, removeLeaves, writeLeaf } from './kube-fields.ts';
 import { KubeError } from './kube-status.ts';
 
-/** Which fields one manager owns in one way: by applying, or by plain writes; of the object or of its status. */
+/** One managedFields entry: the fields that a manager owns through Apply or Update, on the object or its status. */
 export interface Owner {
   readonly manager: string;
   readonly operation: 'Apply' | 'Update';
@@ -20,8 +20,8 @@ const isSame = (a: Writer, b: Writer) =>
   a.manager === b.manager && a.operation === b.operation && a.subresource === b.subresource;
 
 /**
- * Server-side apply as Kubernetes documents it: a field that somebody else owns with another value is a conflict
- * unless forced; a field that this manager applied before and does not now is removed when nobody else owns it.
+ * Server-side apply as Kubernetes documents it. Changing a field that another manager owns is a conflict unless forced.
+ * A field that this manager no longer applies is removed unless another manager owns it.
  */
 export function applyFields(
   live: KubeObject,
@@ -58,7 +58,7 @@ export function applyFields(
   return { object: next as KubeObject, owners: withOwner(keep, wished.apiVersion, by, pathsOf(leaves)) };
 }
 
-/** A plain write: whoever changes a field owns it from then on, and nobody is asked. */
+/** An Update operation: the writer takes ownership of every field that it changes, without conflicts. */
 export function updateFields(
   live: KubeObject | undefined,
   next: KubeObject,
@@ -104,7 +104,7 @@ function withOwner(
 
 const pathsOf = (leaves: Leaves) => new Map([...leaves].map(([key, { path }]) => [key, path]));
 
-/** The leaf that would change an owned one: the same, or one above it. */
+/** The applied leaf that would overwrite an owned field: the same path or an ancestor. */
 function rivalOf(leaves: Leaves, key: string, path: readonly string[]) {
   const same = leaves.get(key);
   if (same !== undefined) return same;
@@ -127,7 +127,7 @@ function conflictOf(contested: readonly { owner: Owner; path: readonly string[] 
   return new KubeError(409, 'Conflict', message, { causes });
 }
 
-/** `.spec.containers[name="a"].image`, as the API writes a path. */
+/** Formats a path as the API does: `.spec.containers[name="a"].image`. */
 function readable(path: readonly string[]): string {
   return path
     .map((step) => {

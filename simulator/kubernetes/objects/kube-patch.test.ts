@@ -13,7 +13,7 @@ const node = {
 };
 
 describe('patches of the simulated Kubernetes API', () => {
-  it('merge lists by their keys when they are strategic, as the cordon of talosctl is', () => {
+  it('merge lists by key in a strategic merge patch, as talosctl uses to cordon', () => {
     const change = {
       metadata: { annotations: { old: null, 'talos.dev/cordoned': 'true' } },
       status: {
@@ -31,7 +31,7 @@ describe('patches of the simulated Kubernetes API', () => {
     });
   });
 
-  it('replace lists as a whole when they are plain', () => {
+  it('replace whole lists in a JSON merge patch', () => {
     const conditions = [{ type: 'Ready', status: 'False' }];
     expect(mergePatch(node, { status: { conditions } })).toMatchObject({ status: { conditions } });
   });

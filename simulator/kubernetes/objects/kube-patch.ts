@@ -1,14 +1,13 @@
 import { isJson, type Json, listKeysOf } from './kube-fields.ts';
 
-/** RFC 7396. */
+/** JSON merge patch (RFC 7396). */
 export function mergePatch(target: unknown, change: unknown): unknown {
   return patched(target, change, () => undefined, '');
 }
 
 /**
- * Kubernetes' strategic merge patch, which kubectl and talosctl send for built-in kinds: as a merge patch, but lists whose items
- * have a key are merged item by item, and `$patch: delete` takes one out. Its `$setElementOrder` and `$retainKeys` are not needed
- * here and change nothing.
+ * Strategic merge patch, which kubectl and talosctl send for built-in kinds. Like a merge patch, but keyed lists are
+ * merged item by item and `$patch: delete` removes an item. `$setElementOrder` and `$retainKeys` are ignored.
  */
 export function strategicMergePatch(target: unknown, change: unknown): unknown {
   return patched(target, change, mergeList, '');

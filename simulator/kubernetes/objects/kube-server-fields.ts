@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject, ObjectMeta } from '../../../cluster/kube/kube-object.ts';
 import type { KindInfo } from './kube-kinds.ts';
 
-/** How something is written. */
+/** Options of a write request. */
 export interface Write {
   readonly manager: string;
   readonly subresource?: 'status';
@@ -12,7 +12,7 @@ export interface Write {
 export const hasFinalizers = ({ metadata }: KubeObject) =>
   Array.isArray(metadata['finalizers']) && metadata['finalizers'].length > 0;
 
-/** What a write may touch: all but the status, or nothing but it. */
+/** The part of an object that a write may change: everything except the status, or only the status. */
 export function partOf(kind: KindInfo, object: KubeObject, by: Write): KubeObject {
   const { status, ...rest } = object;
   if (by.subresource === 'status') {
@@ -23,21 +23,21 @@ export function partOf(kind: KindInfo, object: KubeObject, by: Write): KubeObjec
 
 const ownByServer = ['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'deletionTimestamp'];
 
-/** Of the metadata of an object, what only the server writes. */
+/** The metadata fields that only the server sets. */
 export const serverPart = (metadata: ObjectMeta | undefined) =>
   Object.fromEntries(Object.entries(metadata ?? {}).filter(([name]) => ownByServer.includes(name)));
 
-/** Of the metadata that was sent, what its sender may write. */
+/** The metadata fields that a client may set. */
 export const userPart = (metadata: ObjectMeta) =>
   Object.fromEntries(
     Object.entries(metadata).filter(([name]) => ![...ownByServer, 'managedFields', 'selfLink'].includes(name)),
   ) as ObjectMeta;
 
-/** Without fields that are `undefined`. */
+/** Removes fields whose value is `undefined`. */
 export const stripped = (object: KubeObject): KubeObject =>
   Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined)) as KubeObject;
 
-/** What the API server adds by itself: identity, generation, and what it says of a new namespace. */
+/** Adds what the API server sets: uid, creation time, generation, and a Namespace's label and phase. */
 export function withServerFields(
   kind: KindInfo,
   wished: KubeObject,

@@ -1,4 +1,4 @@
-/** An answer other than 2xx, as the API says it in a `Status` object. */
+/** A non-2xx response, sent as a `Status` object. */
 export class KubeError extends Error {
   override readonly name = 'KubeError';
   readonly code: number;

@@ -15,15 +15,15 @@ import { shown } from './object-shelf.ts';
 
 export interface KubeStoreOptions {
   readonly clock: Clock;
-  /** From the creation of a CustomResourceDefinition until its kind is served. */
+  /** Delay between the creation of a CustomResourceDefinition and its kind being served. */
   readonly establishAfter?: Millis;
-  /** Ends what the store does by itself. */
+  /** Stops the store's background work. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * The state behind a Kubernetes API, in memory: any kind without a schema, resource versions, generations, field
- * ownership, status subresource, finalizers, definitions that add kinds, and watches. Faults are `KubeError`s.
+ * The in-memory state of a Kubernetes API. Supports any kind without schema validation, resource versions, generations,
+ * field ownership, the status subresource, finalizers, CRDs and watches. Errors are `KubeError`s.
  */
 export class KubeStore {
   readonly workloads = new Workloads();
@@ -47,12 +47,12 @@ export class KubeStore {
     return this.#ledger.log;
   }
 
-  /** All that is served now. */
+  /** All kinds that are currently served. */
   get kinds(): readonly KindInfo[] {
     return this.#served.all;
   }
 
-  /** 404 when nothing of that kind is served. */
+  /** Throws 404 if the kind is not served. */
   kind(apiVersion: string, kind: string): KindInfo {
     const found = this.#served.find(apiVersion, kind);
     if (found === undefined) throw noSuchResource();
@@ -82,7 +82,7 @@ export class KubeStore {
       .filter(selects(selection));
   }
 
-  /** 409 when it is there already. */
+  /** Throws 409 if the object already exists. */
   create(kind: KindInfo, object: KubeObject, by: Write): KubeObject {
     if (this.read(kind, object.metadata.namespace, object.metadata.name) !== undefined) {
       throw new KubeError(409, 'AlreadyExists', `${kind.plural} "${object.metadata.name}" already exists`);
@@ -90,15 +90,15 @@ export class KubeStore {
     return this.#update(kind, object, by);
   }
 
-  /** 409 when it names a resource version that is not the last one. */
+  /** Throws 409 if the object has a stale resourceVersion. */
   replace(kind: KindInfo, object: KubeObject, by: Write): KubeObject {
     mustBeLatest(kind, object, this.#mustRead(kind, object.metadata));
     return this.#update(kind, object, by);
   }
 
   /**
-   * Server-side apply; creates what is not there. 409 names the other owners of a field unless forced, and when it names a resource
-   * version that is not the last one.
+   * Server-side apply; creates a missing object. Throws 409 for a stale resourceVersion, and for a field manager
+   * conflict unless forced.
    */
   apply(kind: KindInfo, wished: KubeObject, by: Write & { force?: boolean }): KubeObject {
     if (wished.metadata['managedFields'] !== undefined) throw badRequest('metadata.managedFields must be nil');
@@ -130,7 +130,7 @@ export class KubeStore {
     return live;
   }
 
-  /** Creates or changes an object, its status too, whatever is there: for those who play a part of the cluster. */
+  /** Creates or overwrites an object, including its status. Used by simulated cluster components. */
   put(object: KubeObject, manager = 'lab'): KubeObject {
     const kind = this.kind(object.apiVersion, object.kind);
     const written = this.#update(kind, object, { manager });
@@ -167,7 +167,7 @@ export class KubeStore {
     return object;
   }
 
-  /** What was in a namespace, or of a kind, goes with it. */
+  /** Deletes the contents of a deleted Namespace, or the custom resources of a deleted CRD. */
   #sweep(kind: KindInfo, name: string): void {
     const inside = (one: KindInfo) => this.list(one, kind.kind === 'Namespace' ? { namespace: name } : {});
     const orphaned = kind.kind === 'Namespace' ? this.kinds.filter((one) => one.namespaced) : [];
@@ -177,7 +177,7 @@ export class KubeStore {
     if (kind.kind === 'CustomResourceDefinition') this.#served.end(name);
   }
 
-  /** A new kind is served a moment after its definition was accepted. */
+  /** Starts serving a CRD's kinds after a short delay and marks it Established. */
   async #establish(kind: KindInfo, name: string): Promise<void> {
     const { clock, establishAfter, signal } = this.#options;
     await clock.sleep(establishAfter, signal);

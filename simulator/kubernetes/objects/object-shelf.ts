@@ -2,17 +2,17 @@ import type { KubeObject } from '../../../cluster/kube/kube-object.ts';
 import { apiVersionOf, type KindInfo } from './kube-kinds.ts';
 import { managedFieldsOf, type Owners } from './kube-ownership.ts';
 
-/** An object of a Kubernetes API, with who owns which of its fields. */
+/** A stored object and its field ownership. */
 export interface Stored {
   readonly object: KubeObject;
   readonly owners: Owners;
-  /** The object with its owners, frozen: what every reader gets. */
+  /** The frozen object with its managedFields, as readers get it. */
   readonly view: KubeObject;
 }
 
 export const resourceOf = ({ group, kind }: Pick<KindInfo, 'group' | 'kind'>): string => `${group}/${kind}`;
 
-/** Objects by kind, namespace and name; whatever version of a kind is asked for, the objects are the same. */
+/** Indexes objects by kind, namespace and name. All versions of a kind share the same objects. */
 export class ObjectShelf {
   readonly #resources = new Map<string, Map<string, Stored>>();
 
@@ -20,7 +20,7 @@ export class ObjectShelf {
     return this.#resources.get(resourceOf(kind))?.get(keyOf(kind, namespace, name));
   }
 
-  /** All of a kind, in the order in which they were made. */
+  /** All objects of a kind, in creation order. */
   all(kind: KindInfo): readonly Stored[] {
     return [...(this.#resources.get(resourceOf(kind))?.values() ?? [])];
   }
@@ -43,7 +43,7 @@ export function stored(object: KubeObject, owners: Owners): Stored {
   return { object, owners, view: frozen(structuredClone({ ...object, metadata })) };
 }
 
-/** The object in the version that was asked for. */
+/** The object with the requested apiVersion. */
 export const shown = ({ view }: Stored, kind: KindInfo): KubeObject =>
   view.apiVersion === apiVersionOf(kind) ? view : { ...view, apiVersion: apiVersionOf(kind) };
 

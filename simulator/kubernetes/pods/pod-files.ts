@@ -6,7 +6,7 @@ interface ProgramEnd {
   readonly printed: string;
 }
 
-/** What `cp FROM TO` and `cat FILE` do in a pod whose files are on volumes, or are what the pod is told of itself. */
+/** Simulates `cp FROM TO` and `cat FILE` in a pod, for files on PVCs or from the downward API. */
 export function runOnFiles(store: KubeStore, pod: KubeObject, command: readonly string[]): ProgramEnd {
   const [program = '', from = '', to = ''] = command;
   const text = readFile(store, pod, from);
@@ -25,7 +25,7 @@ function readFile(store: KubeStore, pod: KubeObject, path: string): string | und
   return volumeAt(store, pod, path)?.get(path);
 }
 
-/** What is on the volume behind a path; it stays when the pod is gone. */
+/** The files of the PVC mounted at a path. They outlive the pod. */
 function volumeAt(store: KubeStore, pod: KubeObject, path: string): Map<string, string> | undefined {
   const name = digText(mountedAt(pod, path), 'persistentVolumeClaim', 'claimName') ?? '';
   const { uid } = store.find('v1', 'PersistentVolumeClaim', name, pod.metadata.namespace)?.metadata ?? {};

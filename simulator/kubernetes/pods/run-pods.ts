@@ -5,10 +5,7 @@ import type { TalosNode } from '../../node/talos-node.ts';
 import type { KubeStore } from '../objects/kube-store.ts';
 import { runOnFiles } from './pod-files.ts';
 
-/**
- * What the kubelet does with pods of its node that are to end: each program runs, prints, and is over. Of the others nobody writes a status
- * here.
- */
+/** Runs the node's run-to-completion pods and records their output and exit code. Other pods get no status. */
 export async function runPods(node: TalosNode, store: KubeStore): Promise<void> {
   for (const pod of store.all('v1', 'Pod')) {
     const isOurs = digText(pod, 'spec', 'nodeName') === node.hostname;
@@ -26,17 +23,17 @@ export async function runPods(node: TalosNode, store: KubeStore): Promise<void> 
       containerStatuses: [{ name: digText(container, 'name'), state: { terminated: { exitCode } } }],
     };
     const { name, namespace } = pod.metadata;
-    // It may have been deleted meanwhile.
+    // The pod may have been deleted in the meantime.
     if (store.find('v1', 'Pod', name, namespace)?.metadata.uid === uid) store.put({ ...pod, status }, 'kubelet');
-    // Talos looks at disks that were written.
+    // Talos rescans disks that were written.
     node.change({});
   }
 }
 
-/** Of the node agent the very code, on the disks of the simulated machine. */
+/** Runs the real node agent code against the simulated disks. Other images are not supported. */
 async function runImage(node: TalosNode, container: unknown) {
   const image = digText(container, 'image') ?? '';
-  if (!/\/node-agent[:@]/.test(image)) return { exitCode: 127, printed: `nobody here knows ${image}` };
+  if (!/\/node-agent[:@]/.test(image)) return { exitCode: 127, printed: `image ${image} is not simulated` };
   const [order] = digList(container, 'args');
   try {
     const answer = await carryOut(nodePrograms(node.host.disks), String(order));

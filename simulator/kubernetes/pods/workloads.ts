@@ -3,15 +3,15 @@ export interface ServiceAnswer {
   readonly answer: object;
 }
 
-/** The program behind a Service; `path` is without its first slash. `undefined`: it has nothing there. */
+/** The program behind a Service. `path` has no leading slash. Returns `undefined` for an unknown path. */
 export type ServiceProgram = (method: string, path: string, body: string) => ServiceAnswer | undefined;
 
-/** What runs in the pods of a simulated cluster, as far as somebody hears of it. */
+/** The observable behavior of the pods in a simulated cluster. */
 export class Workloads {
-  /** By the name of the Service. */
+  /** By Service name. */
   readonly programs = new Map<string, ServiceProgram>();
-  /** What the container of a pod has printed, by the UID of the pod. */
+  /** Container logs by pod UID. */
   readonly printed = new Map<string, string>();
-  /** Text by path, by the UID of the claim. */
+  /** File contents by PVC UID and path. */
   readonly volumes = new Map<string, Map<string, string>>();
 }

@@ -4,14 +4,14 @@ import { KubeError } from '../objects/kube-status.ts';
 export interface Change {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
   readonly resourceVersion: number;
-  /** Group and kind, whatever the version. */
+  /** Group and kind, without the version. */
   readonly resource: string;
   readonly object: KubeObject;
-  /** As it was before; absent for what is new. */
+  /** The previous state; absent for a new object. */
   readonly before?: KubeObject;
 }
 
-/** The last changes in order, as etcd keeps them for watches, and who is told of the next. */
+/** A bounded log of recent changes, like the etcd watch history, and its listeners. */
 export class KubeWatchLog {
   readonly #kept: number;
   readonly #listeners = new Set<(change: Change) => void>();
@@ -28,7 +28,7 @@ export class KubeWatchLog {
     for (const listener of this.#listeners) listener(change);
   }
 
-  /** Tells of every change after a resource version, first of the past ones. 410 when they are forgotten. */
+  /** Replays the changes after a resource version, then streams new ones. Throws 410 if they have been compacted. */
   follow(after: number, listener: (change: Change) => void): () => void {
     if (after < this.#forgotten) {
       throw new KubeError(410, 'Expired', `too old resource version: ${after} (${this.#forgotten + 1})`);

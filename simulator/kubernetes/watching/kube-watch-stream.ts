@@ -8,14 +8,14 @@ import { resourceOf } from '../objects/object-shelf.ts';
 import type { Change } from './kube-watch-log.ts';
 
 export interface WatchOptions extends Selection {
-  /** Empty or `0`: begins with what is there now. */
+  /** Empty or `0` starts with the current objects. */
   readonly resourceVersion: string;
   readonly bookmarks: boolean;
-  /** Asks for the initial state, ended by a marked bookmark. */
+  /** Requests the initial state, terminated by an annotated bookmark. */
   readonly initialEvents: boolean;
 }
 
-/** Streams changes as JSON lines until the client goes or `end` is called, which says where it stopped in a bookmark. */
+/** Streams changes as JSON lines until the client disconnects or `end` is called, which sends a final bookmark. */
 export function streamWatch(
   store: KubeStore,
   kind: KindInfo,
@@ -60,7 +60,7 @@ export function streamWatch(
   };
 }
 
-/** An object that comes into a selection is new to who watches it, one that leaves it is gone. */
+/** An object that enters the selection is ADDED for the watcher; one that leaves it is DELETED. */
 function typeFor(
   { type, object, before }: Change,
   isSelected: (object: KubeObject) => boolean,

@@ -9,10 +9,10 @@ import type { BenchServer } from './boot-server.ts';
 const here = new URL('.', import.meta.url).pathname;
 const sources = join(here.replace(/\/dist\/test\//, '/test/'), 'load');
 
-/** The program of our boot server. */
+/** Path of the program that runs the Rackwright boot server. */
 export const bootServer = join(here, `boot-server.${import.meta.filename.endsWith('.ts') ? 'ts' : 'js'}`);
 
-/** What the benches of the boot server share: a directory, the report, and what is put away at the end. */
+/** Shared state of the boot server benchmarks: a directory, the report and cleanup callbacks. */
 export class BootBench {
   readonly directory: string;
   readonly rounds: number;
@@ -37,7 +37,7 @@ export class BootBench {
     this.#cleanUp.push(clean);
   }
 
-  /** A load client, built from its source. */
+  /** Compiles a load client and returns its path. */
   compile(name: string): string {
     execFileSync('cc', ['-O2', '-Wall', '-o', this.path(name), join(sources, `${name}.c`)]);
     return this.path(name);
@@ -49,7 +49,7 @@ export class BootBench {
     return started;
   }
 
-  /** `native: false` is how it runs where koffi is not installed. */
+  /** Starts the Rackwright boot server. `native: false` runs it as if koffi were not installed. */
   startOurs(config: BenchServer, more: { native?: boolean; namespace?: string } = {}): Promise<Server> {
     return this.start([process.execPath, bootServer, JSON.stringify(config)], {
       ready: 'ready',
@@ -63,7 +63,7 @@ export class BootBench {
   }
 }
 
-/** Our server for file transfers on loopback. */
+/** Boot server settings for file transfers on loopback. */
 export const onLoopback = (tftp: number, http: number, file: string): BenchServer => ({
   address: '127.0.0.1',
   interface: 'lo',

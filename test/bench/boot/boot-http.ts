@@ -11,12 +11,12 @@ interface HttpLoad {
 
 const goals = {
   speed: 'HTTP >= 1.0 of nginx, MB/s',
-  cost: 'HTTP processor time <= 0.9 of nginx without sendfile',
+  cost: 'HTTP CPU time <= 0.9 of nginx without sendfile',
 };
 const connections = 10;
 const seconds = 2;
 
-/** A large file over HTTP: how fast, and what a gigabyte costs. */
+/** Measures throughput and CPU time per gigabyte for a large file over HTTP. */
 export async function benchHttp(bench: BootBench): Promise<void> {
   const { report } = bench;
   if (!isInstalled('nginx')) {
@@ -51,7 +51,7 @@ export async function benchHttp(bench: BootBench): Promise<void> {
   const control = await readFile('/proc/sys/net/ipv4/tcp_congestion_control', 'utf8').catch(() => 'unknown');
   const speed = `${ours(speeds).toFixed(0)} MB/s, congestion control ${control.trim()}`;
   report.addRatio(goals.speed, ratios(speeds, 'nginx'), { atLeast: 1 }, speed);
-  const why = 'one copy out of memory that no cache of the processor holds, so neighbours cost it much';
+  const why = 'one copy from uncached memory, so it is sensitive to other load';
   report.addRatio(goals.cost, ratios(costs, 'nginx copy'), { atMost: 0.9 }, `${ours(costs).toFixed(3)} s/GB; ${why}`);
   for (const { server } of servers) await server.stop();
 }

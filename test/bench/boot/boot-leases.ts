@@ -4,15 +4,15 @@ import type { BootBench } from './boot-bench.ts';
 import { type DhcpLink, type DhcpLoad, openDhcpLink } from './dhcp-link.ts';
 
 const goals = {
-  leases: 'leases on the disk before the ACK, 16 clients at a time >= 1.0 of Kea',
-  leasesOfRack: 'leases on the disk before the ACK, 64 clients at a time >= 1.0 of Kea',
+  leases: 'leases flushed before the ACK, 16 concurrent clients >= 1.0 of Kea',
+  leasesOfRack: 'leases flushed before the ACK, 64 concurrent clients >= 1.0 of Kea',
   conflict: '>= 100 new clients a second with the conflict check on',
 };
 const machines = 1000;
-/** A rack that powers on asks with more than 16 at a time, and more leases share a flush. */
+/** A rack that powers on has more than 16 concurrent clients, so more leases share a flush. */
 const rackAtOnce = 64;
 
-/** Full DHCP with leases on the disk: DISCOVER, OFFER, REQUEST, ACK. */
+/** Measures full DHCP with persisted leases: DISCOVER, OFFER, REQUEST, ACK. */
 export async function benchLeases(bench: BootBench): Promise<void> {
   const { report, rounds } = bench;
   const link = await openDhcpLink(bench, 'leases');
@@ -84,7 +84,7 @@ async function startKea(bench: BootBench, { pool, subnet, inside }: DhcpLink) {
   });
 }
 
-/** How long the disk of the bench takes for one write that is flushed. */
+/** Measures one synchronous write on the benchmark's disk. */
 async function flushMicros(bench: BootBench): Promise<number> {
   const { O_WRONLY, O_CREAT, O_APPEND, O_DSYNC } = constants;
   const file = await open(bench.path('flushed'), O_WRONLY | O_CREAT | O_APPEND | O_DSYNC);

@@ -4,9 +4,9 @@ import { type DhcpLink, openDhcpLink } from './dhcp-link.ts';
 
 const goals = { offers: 'PXE offers >= 1.9 of dnsmasq', burst: 'a burst of 4,000 DISCOVERs, all answered' };
 const machines = 1000;
-const why = 'each answer takes its own way through the kernel, 4 us of 14, and the load client takes 5';
+const why = 'each reply is a separate send, 4 us of 14, and the load client takes 5';
 
-/** DISCOVERs of PXE firmware: how many are answered in a second, and of a rack that powers on. */
+/** Measures PXE offers per second, and the response to a burst of DISCOVERs from a rack that powers on. */
 export async function benchOffers(bench: BootBench): Promise<void> {
   const { report, rounds } = bench;
   const link = await openDhcpLink(bench, 'offers');

@@ -2,11 +2,11 @@ import { preparePowerOn, type Way, whatPowerOnLacks, wordsOf } from '../power-on
 import { type BootBench, bootServer } from './boot-bench.ts';
 
 const goal = 'power-on to kernel under OVMF <= 0.65 of dnsmasq with ipxe.efi, time';
-const shown = 'power-on to kernel under OVMF in another way of ours';
-/** Each is a minute and a half of an emulator. */
+const shown = 'power-on to kernel under OVMF with another Rackwright boot method';
+/** Each round takes about 90 s of emulation. */
 const mostRounds = 3;
 
-/** From power-on to the first line of the kernel, in an emulator. */
+/** Measures the time from power-on to the first kernel line in QEMU. */
 export async function benchPowerOn({ report, rounds, directory }: BootBench): Promise<void> {
   const lacking = whatPowerOnLacks();
   if (lacking !== undefined) {
@@ -21,8 +21,8 @@ export async function benchPowerOn({ report, rounds, directory }: BootBench): Pr
     peer.push(await powerOn.peer());
   }
   const ratiosOf = (way: Way) => timesOf[way].map((time, round) => time / (peer[round] ?? Number.NaN));
-  const remarkOf = (way: Way) => `${wordsOf(way)}: ${inSeconds(timesOf[way])}; theirs ${inSeconds(peer)}`;
-  const remark = `${remarkOf('recommended')}; the emulator is bound to no core: iPXE waits 16 s, which count less the less it gets`;
+  const remarkOf = (way: Way) => `${wordsOf(way)}: ${inSeconds(timesOf[way])}; dnsmasq with iPXE ${inSeconds(peer)}`;
+  const remark = `${remarkOf('recommended')}; QEMU is not pinned, and iPXE's fixed 16 s wait weighs less on a loaded host`;
   report.addRatio(goal, ratiosOf('recommended'), { atMost: 0.65 }, remark);
   for (const way of ['full', 'http'] as const) report.addShown(shown, ratiosOf(way), remarkOf(way));
 }

@@ -6,11 +6,11 @@ interface Row {
   readonly measured: string;
   /** Absent where there is no goal. */
   readonly isMet?: boolean;
-  /** What else there is to know, above all why a goal is missed. */
+  /** Additional context, mainly why a goal is missed. */
   readonly remark?: string;
 }
 
-/** The goals of the boot server, each met or missed; none is left out. */
+/** Reports every boot server goal as met or missed. */
 export class BootReport {
   readonly #rows: Row[] = [];
 
@@ -18,7 +18,7 @@ export class BootReport {
     this.#rows.push(row);
   }
 
-  /** The median of the ratios of all rounds counts; the spread is shown. */
+  /** Compares the median ratio with the limit, and shows the range. */
   addRatio(
     goal: string,
     ratios: readonly number[],
@@ -30,12 +30,12 @@ export class BootReport {
     this.add({ goal, measured: textOf(ratios), isMet, remark });
   }
 
-  /** What is measured beside a goal, so that it can be compared; it has none of its own. */
+  /** Adds a measurement that is shown for comparison and has no goal. */
   addShown(what: string, ratios: readonly number[], remark: string): void {
     this.add({ goal: what, measured: textOf(ratios), remark });
   }
 
-  /** A goal that cannot be measured here is missed. */
+  /** A goal that cannot be measured counts as missed. */
   addMissing(goal: string, why: string): void {
     this.add({ goal, measured: '-', isMet: false, remark: why });
   }

@@ -1,4 +1,7 @@
-/** The boot server as a program of its own for the bench: one JSON argument, a line `ready …` when machines are answered. */
+/**
+ * Settings of the standalone boot server for benchmarks, passed as one JSON argument. It prints `ready …` when it is
+ * serving.
+ */
 
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
@@ -16,9 +19,9 @@ export interface BenchServer {
   readonly interface: string;
   readonly ports: BootPorts;
   readonly file: string;
-  /** Where leases are kept; a proxy without. */
+  /** Path of the lease file. Without it, the server runs as ProxyDHCP. */
   readonly leases?: string;
-  /** First and last address given out. */
+  /** First and last address of the pool. */
   readonly pool?: { readonly first: string; readonly last: string };
   readonly subnet?: string;
 }
@@ -44,7 +47,7 @@ const leases =
         besideOthers: true,
       });
 
-/** One address plays all clients, so what is allowed to one has to be what is allowed to a rack. */
+/** All clients share one address, so the per-address limits are raised to those of a whole rack. */
 const service = await serveBoots({
   network: nodeNetwork,
   files: nodeFiles,
@@ -74,7 +77,7 @@ const service = await serveBoots({
   },
 });
 
-/** A file is open once a machine that asked is to have it. */
+/** A boot file is served only after it has been offered, so one DISCOVER is sent per transport. */
 const opened = Promise.withResolvers<undefined>();
 const relay = await nodeNetwork.openUdp({ address, port: 0, onMessage: () => opened.resolve(undefined) });
 for (const discover of [ovmfHttpDiscover, ovmfPxeDiscover]) {

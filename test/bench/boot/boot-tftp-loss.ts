@@ -6,7 +6,7 @@ import { besideTftpPeers, ourTftp, type TftpServer } from './tftp-peers.ts';
 
 const file = 'tiny';
 const link = { file, atOnce: 8, inAll: 8, lossPercent: 2, roundTripMillis: 2 };
-/** A peer's transfers that did not all end have no time; this is how long the load client waits. */
+/** The load client's timeout, used as the time of a peer whose transfers did not all complete. */
 const patienceMillis = 120_000;
 
 const goals = [
@@ -14,7 +14,7 @@ const goals = [
   { goal: '2 % loss and 2 ms, window 4: time <= 1/6 of the best peer', window: 4, atMost: 1 / 6 },
 ];
 
-/** How long files take over a link that loses packets; few packets are lost in one run, so there are more of them. */
+/** Measures transfer times over a lossy link. One run loses few packets, so more rounds are used. */
 export async function benchTftpLoss(bench: BootBench): Promise<void> {
   const client = bench.compile('tftp-load');
   await writeFile(bench.path(file), randomBytes(250_000));

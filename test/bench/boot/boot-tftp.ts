@@ -13,7 +13,7 @@ const works: Readonly<Record<string, TftpWork>> = {
   50: { file: 'small', window: 4, atOnce: 50, inAll: 200 },
 };
 
-/** Node takes datagrams one by one and wakes JavaScript for each; docs/decisions/0041 says what was tried. */
+/** Node receives datagrams one at a time and calls into JavaScript for each. */
 const eventLoop =
   '; most of a block is the kernel’s and Node’s receive path (two recvmsg calls, a 64 KiB buffer, one call into JavaScript)';
 
@@ -28,7 +28,7 @@ const goals = [
   { goal: 'TFTP 50 clients, window 4 >= 1.15 of atftpd', work: '50', peer: 'atftpd', atLeast: 1.15 },
 ];
 
-/** How fast files leave over TFTP on a link that loses nothing. */
+/** Measures TFTP throughput on a lossless link. */
 export async function benchTftp(bench: BootBench): Promise<void> {
   const client = bench.compile('tftp-load');
   for (const [name, size] of Object.entries(sizes)) await writeFile(bench.path(name), randomBytes(size));
@@ -39,7 +39,7 @@ async function measure(bench: BootBench, client: string, peers: readonly TftpSer
   const { report } = bench;
   const results = new Map<string, TftpLoad[]>();
   for (const file of Object.keys(sizes)) {
-    // One pair of servers for all of a file, so that their code is as warm as in a rack.
+    // One pair of servers handles all runs of a file, so that their code is as warm as in production.
     const running = [
       await bench.startOurs(onLoopback(7069, 7080, bench.path(file))),
       await bench.startOurs(onLoopback(7169, 7180, bench.path(file)), { native: false }),
@@ -58,8 +58,8 @@ async function measure(bench: BootBench, client: string, peers: readonly TftpSer
     if (file === 'small' && ours[0] !== undefined) {
       const rack = await ours[0].run({ file, window: 1, atOnce: 1000, inAll: 1000 });
       report.add({
-        goal: '1,000 TFTP clients at once, byte-exact, without a time-out',
-        measured: `${1000 - rack.failed} exact, ${rack.timeouts} time-outs`,
+        goal: '1,000 concurrent TFTP clients, byte-exact, without a timeout',
+        measured: `${1000 - rack.failed} exact, ${rack.timeouts} timeouts`,
         isMet: rack.failed === 0 && rack.timeouts === 0,
       });
     }
@@ -70,7 +70,7 @@ async function measure(bench: BootBench, client: string, peers: readonly TftpSer
   for (const { goal, work, peer, atLeast, why = '' } of goals) {
     const theirs = results.get(`${peer} ${work}`);
     if (theirs === undefined) {
-      report.addMissing(goal, `${peer} is not installed, or this is not root`);
+      report.addMissing(goal, `${peer} is not installed, or needs root`);
       continue;
     }
     const of = (name: string) => (results.get(`${name} ${work}`) ?? []).map(speed);

@@ -12,9 +12,9 @@ export interface DhcpLoad {
   readonly perSecond: number;
 }
 
-/** Two network namespaces with a cable between them: a server in one, in the other a relay with many clients behind it. */
+/** Two network namespaces joined by a veth pair: a server in one, and in the other a relay with many clients. */
 export interface DhcpLink {
-  /** For programs on the server's side. */
+  /** Runs a program in the server's namespace. */
   readonly inside: { readonly namespace: string };
   readonly ours: BenchServer;
   readonly subnet: string;
@@ -29,10 +29,10 @@ export interface DhcpLink {
 
 const [serverAddress, clientAddress] = ['10.99.0.1', '10.99.0.2'];
 
-/** As the research of peers measured: 16 questions under way. */
+/** Number of requests in flight. */
 const defaultOutstanding = 16;
 
-/** Gone at the end of the bench; what this machine lacks for it when it cannot be had. */
+/** Creates the link, which is removed when the benchmark ends. Returns the missing prerequisite if it cannot. */
 export async function openDhcpLink(bench: BootBench, name: string): Promise<DhcpLink | string> {
   if (process.getuid?.() !== 0 || !isInstalled('ip')) return 'network namespaces need root and iproute2';
   const client = bench.compile('dhcp-load');

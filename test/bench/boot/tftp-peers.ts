@@ -11,14 +11,14 @@ export interface TftpLoad {
 
 /** One run of the load client. */
 export interface TftpWork {
-  /** In the directory of the bench. */
+  /** Relative to the benchmark directory. */
   readonly file: string;
   readonly window: number;
   readonly atOnce: number;
   readonly inAll: number;
   readonly lossPercent?: number;
   readonly roundTripMillis?: number;
-  /** Of the losses. */
+  /** Seed of the packet loss. */
   readonly seed?: number;
 }
 
@@ -29,7 +29,7 @@ export interface TftpServer {
 
 const ourName = 'talos-amd64.efi';
 
-/** What the load client measures of a server; `name` of the file there when it is not the one of the copy. */
+/** Runs the load client against a server. `name` is the remote file name, if it differs from the local one. */
 function tftpLoadOf(bench: BootBench, client: string, port: number, name?: string): TftpServer['run'] {
   return ({ file, window, atOnce, inAll, lossPercent = 0, roundTripMillis = 0, seed = 1 }) =>
     load<TftpLoad>(client, [
@@ -44,8 +44,8 @@ export const ourTftp = (bench: BootBench, client: string, name: string, port: nu
 });
 
 /**
- * Measures beside those that are installed, which serve the directory of the bench, and stops them: their ports are the same in
- * each bench. dnsmasq wants to be root and port 69, and has no windows.
+ * Starts the installed TFTP peers on the benchmark directory, runs `measure`, then stops them, because every benchmark
+ * uses the same ports. dnsmasq needs root and port 69, and does not support windowsize.
  */
 export async function besideTftpPeers(
   bench: BootBench,

@@ -9,18 +9,24 @@ import { boardLogin } from '../../interop/bmc/start-boards.ts';
 import { ProvisioningNetwork } from '../provisioning-network.ts';
 import type { RunningProgram } from '../running-program.ts';
 
-/** Of the simulated Talos, on the loopback of the hall. */
+/** Second octet of the simulated Talos node's loopback address. */
 export const net = 98;
 export const { mac = '', uuid = '' } = labMachines({ net })[0] ?? {};
 export const patienceMillis = 400_000;
 
-/** ipmi_sim does not tell its ciphers, for which ipmitool would ask 10 s before each call. What a console shows is also kept for the test. */
+/**
+ * An ipmitool wrapper that fixes the cipher suite, because ipmi_sim does not list its ciphers and ipmitool would probe
+ * for 10 s before each call. It also saves the console output for the test.
+ */
 const ipmitool = (folder: string) => `#!/bin/bash
 case "$*" in *'sol activate'*) exec > >(tee -a ${folder}/console) ;; esac
 exec /usr/bin/ipmitool -C 3 "$@"
 `;
 
-/** A network with a DHCP server, and an operator whose rack file names one machine with this controller. Gone when the test ends. */
+/**
+ * Sets up a network with a DHCP server, and a rack file for one machine with this BMC. Both are removed when the test
+ * ends.
+ */
 export async function openHall(bmc: { readonly port: number } & Record<string, unknown>) {
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-hall-'));
   const network = new ProvisioningNetwork(`rw-${process.pid}-${bmc.port}`);
@@ -53,7 +59,7 @@ export async function openHall(bmc: { readonly port: number } & Record<string, u
     folder,
     network,
     rackwright: (...words: readonly string[]) => network.start('env', [...command, ...words, '-o', 'json']),
-    /** Resolves when the controller has its port. */
+    /** Resolves when the BMC is listening. */
     startBoard: async (program: string, args: readonly string[]) => {
       const board = network.start(program, args);
       const listens = network.start('sh', ['-c', `until ss -Hlntu sport ${bmc.port} | grep .; do sleep 0.2; done`]);
@@ -63,7 +69,7 @@ export async function openHall(bmc: { readonly port: number } & Record<string, u
   };
 }
 
-/** The first thing that `find` makes of an event of a command. */
+/** The first defined result of `find` over a command's events. */
 export const firstOf = <T>(command: RunningProgram, what: string, find: (event: StampedEvent) => T | undefined) =>
   command.until(what, patienceMillis, (printed) =>
     (printed.match(/^\{.*\}\n/gm) ?? [])

@@ -1,6 +1,6 @@
 /**
- * The Talos API of a guest that has none: a simulated one in maintenance mode, at the address and port that are given. It prints its
- * fingerprint, and listens when a line is typed.
+ * Provides the Talos API for a guest that has none: a simulated node in maintenance mode. Prints its fingerprint, and
+ * starts listening at the given address and port after a line on stdin.
  */
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';

@@ -16,7 +16,7 @@ const machine = [
   `-netdev tap,id=n0,ifname=tap0,script=no,downscript=no -device virtio-net-pci,netdev=n0,mac=${mac},bootindex=1,romfile=`,
 ].join(' ');
 
-/** The guest says what Talos v1.13.9 says, and passes its API on to the simulated one. */
+/** The guest prints the console output of Talos v1.13.9 and forwards its API port to the simulated node. */
 const playTalos = (fingerprint: string) => `
 /bin/busybox nc -ll -p 50000 -e /bin/busybox nc ${serverAddress} 5000 &
 while /bin/busybox sleep 1; do
@@ -30,8 +30,8 @@ async function fence({ rackwright }: Awaited<ReturnType<typeof openHall>>): Prom
   expect(end).toMatchObject({ exitCode: 0 });
 }
 
-describe('up, with a management controller that is not ours', { timeout: 2 * patienceMillis }, () => {
-  it('ipmi_sim: the machine is switched on, boots from us, is proven by its console, and is fenced while it runs; its Talos is played', async () => {
+describe('up with a third-party BMC', { timeout: 2 * patienceMillis }, () => {
+  it('ipmi_sim: powers on, network-boots, verifies by console and fences a machine with a simulated Talos API', async () => {
     const hall = await openHall({ through: 'ipmi', port: 623 });
     const { folder, network } = hall;
     const talos = network.start(process.execPath, [
@@ -70,7 +70,7 @@ describe('up, with a management controller that is not ours', { timeout: 2 * pat
     expect(await running()).toBe('');
   });
 
-  it('sushy-tools: the machine is told to boot from the network, switched on, and fenced', async () => {
+  it('sushy-tools: sets network boot, powers on and fences the machine', async () => {
     const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
     const hall = await openHall({ port: 443, certificate: new X509Certificate(identity.cert).fingerprint256 });
     await makeUki(hall.folder, 'amd64', commandLine);

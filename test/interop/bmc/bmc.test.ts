@@ -33,13 +33,13 @@ async function folder(): Promise<string> {
   return path;
 }
 
-/** A board that answers by now. */
+/** Resolves once the BMC responds. */
 async function answering(board: Board, power: MachinePower): Promise<void> {
   opened.push(board);
   while (!(await power.status(signal).then(Boolean, () => false))) await nodeClock.sleep(millis(200));
 }
 
-/** The ids of the steps that were done, by the real engine. */
+/** Runs the real engine and returns the IDs of the completed steps. */
 async function run(plan: Plan): Promise<readonly string[]> {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: nodeClock });
   const how = { journal, clock: nodeClock, emit: () => undefined, pollEvery: millis(500), pause: signal, stop: signal };
@@ -48,15 +48,17 @@ async function run(plan: Plan): Promise<readonly string[]> {
   return done;
 }
 
-/** ipmi_sim does not tell which ciphers it has, and ipmitool would ask for 10 s before each call: it is told. */
+/**
+ * ipmi_sim does not list its ciphers, so the suite is fixed; otherwise ipmitool would probe for 10 s before each call.
+ */
 const runIpmitool: RunProgram = ({ argv: [program = '', ...args], ...call }, stop) =>
   runProgramFor(undefined)({ ...call, argv: [program, '-C', '3', ...args] }, stop);
 
 const entry = { name: 'cp-1' };
 const common = { after: [], clock: nodeClock };
 
-describe('a management controller that is not ours', () => {
-  it('of sushy-tools: Redfish finds the machine by its UUID, sets its next boot, and switches it on and off', async () => {
+describe('a third-party BMC', () => {
+  it('sushy-tools: Redfish finds the machine by UUID, sets its next boot, and powers it on and off', async () => {
     const [port = 0] = await freePorts(1);
     const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
     const uuids = ['4c4c4544-0051-3010-8052-b4c04f4e3732', '4c4c4544-0051-3010-8052-b4c04f4e3733'] as const;
@@ -75,8 +77,8 @@ describe('a management controller that is not ours', () => {
     expect(await power.status(signal)).toBe('off');
   });
 
-  // ipmi_sim looks for the serial port of its machine every 10 s only.
-  it('of OpenIPMI: the old system is picked in the menu of systemd-boot, past entries that would reset the machine', {
+  // ipmi_sim connects to the machine's serial port only every 10 s.
+  it('OpenIPMI: selects the previous Talos version in the systemd-boot menu, skipping the reset entries', {
     timeout: 240_000,
   }, async () => {
     const [port = 0, serialPort = 0] = await freePorts(2);
@@ -88,7 +90,7 @@ describe('a management controller that is not ours', () => {
     const machine = await machineWithMenu(await folder(), titles);
     let shown = '';
     const tried = new AbortController();
-    // The console stays open until the loader has said what it took.
+    // The console stays open until the loader has printed its selection.
     const followConsole: ReturnType<typeof ipmiConsole> = (onText) =>
       ipmiConsole(place, runIpmitool)((text, press) => {
         shown += text;

@@ -2,8 +2,8 @@ import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /**
- * QEMU's flags for a machine with OVMF and systemd-boot, whose menu has these titles. None of them starts: the loader names the file that it
- * tried, `system-0.efi` for the first, which is the default.
+ * QEMU flags for a machine with OVMF and a systemd-boot menu of these titles. No entry is bootable, so the loader
+ * prints the file that it tried: `system-0.efi` for the first, which is the default.
  */
 export async function machineWithMenu(folder: string, titles: readonly string[]): Promise<string> {
   const esp = join(folder, 'esp');

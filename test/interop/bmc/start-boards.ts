@@ -4,19 +4,19 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pythonWith } from '../../peers/python-with.ts';
 
-/** A management controller that somebody else has written. */
+/** A running third-party BMC emulator. */
 export interface Board {
   close(): Promise<void>;
 }
 
-/** Starts the program of a board: here, unless it is to be in a network of its own. */
+/** Starts a BMC emulator, by default in this network namespace. */
 export type StartProgram = (program: string, args: readonly string[]) => Promise<Board>;
 
 export const boardLogin = { user: 'operator', password: 'secret' };
-/** The same, as sushy-tools wants it: bcrypt. */
+/** The same login with the bcrypt hash that sushy-tools requires. */
 const hashed = 'operator:$2b$04$nW3kHkUPmD5E2jQygYm65OYG16TK0aQl9uZZNURYaDihBTN7mA4Cq\n';
 
-/** sushy-tools, the BMC that OpenStack tests against: Redfish of these systems, whose power is one in its mind only. */
+/** Starts sushy-tools, OpenStack's Redfish emulator, with fake systems that only track their power state. */
 export async function startSushy(
   folder: string,
   { port, identity, uuids }: { port: number; identity: { cert: string; key: string }; uuids: readonly string[] },
@@ -41,7 +41,7 @@ export async function startSushy(
 }
 
 /**
- * OpenIPMI's ipmi_sim with a QEMU machine behind it: that runs as long as it has power. `machine`: its flags.
+ * Starts OpenIPMI's ipmi_sim, controlling a QEMU machine that runs while powered on. `machine` holds the QEMU flags.
  */
 export async function startIpmiBoard(
   folder: string,

@@ -33,7 +33,7 @@ afterEach(async () => {
 });
 
 describe('rackwright assets', () => {
-  it('shows what it would fetch, fetches it, and finds it as pinned', async () => {
+  it('lists what it would fetch, fetches it, and verifies it against the pins', async () => {
     const dry = await cli('pull', '--dry-run');
     expect([dry.code, factory.requests]).toEqual([2, []]);
     expect(dry.out).toContain(keys[0]);
@@ -46,7 +46,7 @@ describe('rackwright assets', () => {
     expect((await cli('list')).out).toMatch(/metal-amd64-uki\.efi +v1\.\d+\.\d+ +[0-9a-f]{12} +\d+ bytes/);
   });
 
-  it('carries everything to a machine that reaches no factory', async () => {
+  it('transfers all assets to a host that cannot reach the Image Factory', async () => {
     await cli('pull');
     expect((await cli('export', 'rack.bundle')).code).toBe(0);
     await factory.close();
@@ -62,7 +62,7 @@ describe('rackwright assets', () => {
     factory = await SimFactory.start('127.103.0.2');
   });
 
-  it('ends with 3 and an unchanged lock when the factory has other bytes under the same name', async () => {
+  it('exits with 3 and leaves the lock file unchanged when the Image Factory serves different bytes', async () => {
     await cli('pull');
     const lock = await readFile(join(directory, 'rackwright.lock'), 'utf8');
     await rm(join(directory, 'cache'), { recursive: true });
@@ -79,7 +79,7 @@ function cli(verb: string, ...args: readonly string[]) {
   return run(['assets', verb, 'rack.yaml', ...(bundle === undefined ? [] : [bundle]), ...rest, ...places]);
 }
 
-/** Where nobody listens any more when the factory is closed. */
+/** The Image Factory's address, which is unreachable once it is closed. */
 function factoryUrl(): string {
   try {
     return factory.url;

@@ -1,4 +1,4 @@
-/** PXE firmware that has just powered on: one DISCOVER as a broadcast, and a line for the first reply. */
+/** Acts as PXE firmware: broadcasts one DISCOVER and prints the first reply. */
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { packetOf } from '../../../pxe/decision/request.fixture.ts';
 import { encodeDhcp } from '../../../pxe/dhcp/encode-dhcp.ts';

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { runCommand } from '../../firmware/run-command.ts';
 import { RunningProgram } from '../../firmware/running-program.ts';
 
-/** Two segments in network namespaces: our host with an interface on each, and a client on each. */
+/** Two segments in network namespaces: the server has an interface on each, and each has a client. */
 const server = `g-${process.pid}-server`;
 const segments = [
   { client: `g-${process.pid}-one`, link: 'eth1', ours: '10.102.1.1', theirs: '10.102.1.9' },
@@ -62,7 +62,7 @@ const linesOf = (printed: string) =>
 const until = (running: RunningProgram, type: string) =>
   running.until(type, 30_000, (printed) => linesOf(printed).find((line) => line.type === type));
 
-/** A client on each segment asks once, and fetches the file that it was told of. */
+/** A client on each segment sends one DISCOVER and fetches the offered file. */
 async function bootOnEach(running: RunningProgram): Promise<void> {
   for (const [index, { client, ours, theirs }] of segments.entries()) {
     const asking = inside(client, process.execPath, source('boot-client-program.ts'), theirs, String(index + 1));
@@ -82,13 +82,13 @@ describe('the boot service on two interfaces', () => {
     await bootOnEach(running);
   });
 
-  it('refuses them where it cannot tell their broadcasts apart', async () => {
+  it('refuses two interfaces when it cannot tell their broadcasts apart', async () => {
     const args = [join(directory, 'uki'), ...named];
     const running = startServer('boot-server-program.ts', args, ['RACKWRIGHT_NATIVE_SOCKETS=no']);
     expect(await until(running, 'fault')).toMatchObject({ code: 'pxe/interfaces-indistinct' });
   });
 
-  it('works without rights and without koffi on sockets of the systemd unit', async () => {
+  it('works unprivileged and without koffi on the sockets of the systemd unit', async () => {
     const unit = await readFile(source('../../../packaging/systemd/rackwright-boot.socket'), 'utf8');
     const ports = [...unit.matchAll(/^ListenDatagram=0\.0\.0\.0:(\d+)$/gm)].map(([, port]) => port);
     expect(ports).toEqual(['67', '4011', '69']);
@@ -104,7 +104,7 @@ describe('the boot service on two interfaces', () => {
     await bootOnEach(running);
   });
 
-  it('says which right is missing without those sockets', async () => {
+  it('reports the missing privilege without those sockets', async () => {
     const running = startServer('launch-program.ts', ['40067', join(directory, 'uki'), ...named.slice(0, 1)]);
     expect(await until(running, 'fault')).toMatchObject({ code: 'platform/port-forbidden' });
   });

@@ -1,4 +1,4 @@
-/** The boot service as a program of its own, because a process lives in one network namespace and has one set of rights. */
+/** Runs the boot service in its own process, because a process has one network namespace and one set of privileges. */
 import { readFileSync } from 'node:fs';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
@@ -15,7 +15,7 @@ const [first, ...others] = named.map((one): BootInterface => {
 });
 if (first === undefined) throw new Error('name=address is missing');
 
-/** The real network, and a line for every broadcast that leaves. */
+/** The real network, logging every outgoing broadcast. */
 const watchedNetwork: Network = {
   ...nodeNetwork,
   openUdp: async (options) => {

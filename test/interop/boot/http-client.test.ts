@@ -64,7 +64,7 @@ afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-describe('curl, at the URL that a relayed DISCOVER was answered with', () => {
+describe('curl, at the URL offered for a relayed DISCOVER', () => {
   it('gets length and type by HEAD', async () => {
     const { printed } = await runClient('curl', ['--silent', '--show-error', '--head', await url]);
     expect(printed).toMatch(/^HTTP\/1\.1 200 OK\r$/m);
@@ -92,7 +92,7 @@ describe('curl, at the URL that a relayed DISCOVER was answered with', () => {
     ]);
   });
 
-  it('gets one range, the end of it, and goes on where it broke off', async () => {
+  it('gets a range and a suffix, and resumes an interrupted download', async () => {
     const get = async (...args: readonly string[]) => {
       const to = join(directory, 'part');
       const { printed } = await runClient('curl', ['--silent', ...args, '-w', '%{http_code}', '-o', to, await url]);

@@ -1,6 +1,7 @@
 /**
- * What systemd does for packaging/systemd: makes the datagram sockets of the unit as root, each bound to its interface, and
- * starts the boot server with them as a user without rights. LISTEN_PID is the shell's, and then that of what it becomes.
+ * Imitates systemd socket activation for packaging/systemd: opens the unit's datagram sockets as root, each bound to
+ * its interface, and starts the boot server with them as an unprivileged user. LISTEN_PID is the PID of the shell,
+ * which execs the server.
  */
 import { spawn } from 'node:child_process';
 import { nativeSockets } from '../../../bin/adapters/sockets/udp/native-sockets.ts';
@@ -23,7 +24,7 @@ const child = spawn(
     '-c',
     'LISTEN_PID=$$ exec "$@"',
     'sh',
-    // It may read the sources wherever they are checked out, and nothing else that a user may not.
+    // The only capability lets it read the sources wherever they are checked out.
     ...['setpriv', '--reuid', nobody, '--regid', nobody, '--clear-groups', '--no-new-privs'],
     ...[
       '--inh-caps',

@@ -2,8 +2,8 @@ import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 
 /**
- * A UDP port that stands for another one of this host, for one client, and loses each packet with the same probability either way; the
- * same seed loses the same packets. The first packet always arrives, for how long a client waits then is its own affair.
+ * A UDP relay to another local port, for one client, that drops packets in both directions with a seeded probability.
+ * The first packet always arrives, because the initial timeout is up to the client.
  */
 export async function openLossyRelay(to: number, loss: number, seed: number): Promise<{ port: number; close(): void }> {
   const fraction = fractions(seed);

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
-/** Runs a foreign client to its end; gives its exit code and all that it printed. */
+/** Runs a third-party client to completion and returns its exit code and output. */
 export async function runClient(program: string, args: readonly string[]): Promise<{ code: number; printed: string }> {
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   let printed = '';

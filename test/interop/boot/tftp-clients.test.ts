@@ -13,7 +13,7 @@ import { runClient } from './run-client.ts';
 let directory: string;
 let service: TftpService;
 let events: Event[] = [];
-/** Resolves with the end of the transfer: the last ACK may reach us after the client has ended. */
+/** Resolves when the transfer ends: the last ACK may arrive after the client has exited. */
 let next = Promise.withResolvers<Event>();
 
 beforeAll(async () => {
@@ -49,7 +49,7 @@ const curl = (name: string, to: string, options: readonly string[]) =>
     to,
     `tftp://127.0.0.1:${service.local.port}/${name}`,
   ]);
-/** Its busybox asks for tsize, and for blksize when that is not 512. */
+/** busybox requests tsize, and blksize when that is not 512. */
 const busybox = (name: string, to: string, blockSize: number) =>
   runClient('busybox', [
     'tftp',
@@ -112,7 +112,7 @@ describe.each(clients)('$client', ({ get, blockSize }) => {
   );
 });
 
-/** curl takes the true tsize of an empty file for an error, so it is asked for without options. */
+/** curl treats a tsize of 0 as an error, so the empty file is requested without options. */
 describe.each(clients.filter(({ blockSize }) => blockSize === 512))('$client', ({ get }) => {
   it('gets an empty file', () => expectExact(get, 0));
 });
@@ -131,12 +131,12 @@ describe('a file that is not served', () => {
   const to = () => join(directory, 'unserved');
   const received = () => readFile(to(), 'utf8').catch(() => '');
 
-  it('is refused at once with error 1, as the exit code of curl says', async () => {
+  it('is refused at once with error 1, according to curl’s exit code', async () => {
     expect((await curl('autoexec.ipxe', to(), [])).code).toBe(68);
     expect([await received(), events]).toEqual(['', []]);
   });
 
-  it('is refused at once with a word that tftp-hpa prints', async () => {
+  it('is refused at once with a message that tftp-hpa prints', async () => {
     expect((await tftpHpa('autoexec.ipxe', to())).printed).toContain('no such file');
     expect([await received(), events]).toEqual(['', []]);
   });

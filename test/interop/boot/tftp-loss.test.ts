@@ -22,7 +22,7 @@ const clients = [
       ]),
   },
   {
-    // With options it asks for a time-out of 6 s, and gets it.
+    // With options, curl requests and is granted a 6 s timeout.
     client: 'curl without options, lock-step',
     blockSize: 512,
     get: (port: number, to: string) =>
@@ -36,7 +36,7 @@ const clients = [
   },
 ];
 
-it.each(clients)('$client gets its file where one packet in twenty is lost each way', async ({ blockSize, get }) => {
+it.each(clients)('$client gets its file with 5% packet loss in each direction', async ({ blockSize, get }) => {
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-loss-'));
   const [path, to] = [join(directory, 'uki'), join(directory, 'got')];
   const content = randomBytes(blocks * blockSize - 1);

@@ -30,7 +30,7 @@ beforeAll(async () => {
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
 describe('the signature of a UKI that sbsign signed', () => {
-  it('is that of the pinned certificate', async () => {
+  it('is accepted for the pinned certificate', async () => {
     expect(await whyNot('signed.efi')).toBeUndefined();
   });
 
@@ -38,15 +38,15 @@ describe('the signature of a UKI that sbsign signed', () => {
     expect(await whyNot('twice.efi')).toBeUndefined();
   });
 
-  it('is refused when somebody else signed', async () => {
+  it('is rejected when made with another key', async () => {
     expect(await whyNot('foreign.efi')).toBe('it was signed by somebody else than CN=factory');
   });
 
-  it('is missed when there is none', async () => {
+  it('is reported as missing on an unsigned UKI', async () => {
     expect(await whyNot('plain.efi')).toBe('it has no signature');
   });
 
-  it('covers every byte but checksum and signature, so that no change goes unseen', async () => {
+  it('covers every byte except the checksum and the signature', async () => {
     const signed = await readFile(at('signed.efi'));
     const { image } = (await ukiOf('signed.efi')) ?? {};
     if (image?.certificates === undefined) throw new Error('sbsign left no signature');
@@ -78,7 +78,7 @@ async function sign(name: string, from: string, to: string): Promise<void> {
 
 async function ukiOf(name: string) {
   const file = await nodeFiles.open(at(name));
-  if (file === undefined) throw new Error(`${name} is not there`);
+  if (file === undefined) throw new Error(`${name} does not exist`);
   try {
     return await readUki(file);
   } finally {
@@ -89,7 +89,7 @@ async function ukiOf(name: string) {
 async function whyNot(name: string): Promise<string | undefined> {
   const uki = await ukiOf(name);
   const file = await nodeFiles.open(at(name));
-  if (uki === undefined || file === undefined) throw new Error(`${name} is no EFI program`);
+  if (uki === undefined || file === undefined) throw new Error(`${name} is not an EFI program`);
   try {
     return await whyNotSigned(file, uki.image, await readFile(at('factory.pem'), 'utf8'));
   } finally {

@@ -1,4 +1,4 @@
-/** Broadcasts DHCP messages given as hex from port 68 of one address, and prints all that it hears there. */
+/** Broadcasts hex-encoded DHCP messages from port 68 of one address, and prints everything received there. */
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 
 const [address = '', port = '68', to = '255.255.255.255', toPort = '67', ...messages] = process.argv.slice(2);

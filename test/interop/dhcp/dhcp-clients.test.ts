@@ -37,7 +37,7 @@ afterEach(async ({ task }) => {
   const lines = linesOf(server.printed);
   const read = await readPackets(join(lab.directory, 'sent.pcap'), lines);
   await lab.close();
-  // What a test makes our server send is decoded by tshark too; a failed test has failed already.
+  // Everything that the server sent in a passing test is also validated by tshark.
   if (task.result?.state === 'pass' || task.result?.state === 'run') {
     expect(read).toEqual({ sent: read.sent, taken: read.sent, complaints: [] });
   }
@@ -62,7 +62,7 @@ describe('in proxy mode', () => {
     expect(sentBy(server)).toEqual([]);
   });
 
-  it('dnsmasq hands out the address while we hand out the boot file, over PXE and over HTTP', async () => {
+  it('dnsmasq assigns the address while Rackwright offers the boot file, over PXE and HTTP', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     await startDnsmasq();
     const client = await startAsking('cli', '10.101.0.50', [ovmfPxeDiscover, ovmfHttpDiscover]);
@@ -82,7 +82,7 @@ describe('in proxy mode', () => {
     expect(summary.filter((one) => one.address)).toEqual([ofLan, ofLan]);
   });
 
-  it('two-step firmware gets the file on port 4011, from there', async () => {
+  it('two-step firmware gets the boot file in a reply from port 4011', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     const question = Buffer.from(ovmfPxeRequest);
     question.set([10, 101, 0, 50], 12);
@@ -93,7 +93,7 @@ describe('in proxy mode', () => {
     expect(sentBy(server)).toMatchObject([{ from: { port: 4011 }, to: { address: '10.101.0.50', port: 4011 } }]);
   });
 
-  it('isc-dhcp-relay takes question and offer across, with its own option 82', async () => {
+  it('isc-dhcp-relay forwards the request and the offer, with its own option 82', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     await startRelay();
     const client = await startAsking('far', '10.101.7.50', [ovmfPxeDiscover]);
@@ -111,7 +111,7 @@ describe('in proxy mode', () => {
 });
 
 describe('in full mode', () => {
-  it('udhcpc gets a lease, renews it, and gives it back', async () => {
+  it('udhcpc gets a lease, renews it and releases it', async () => {
     server = await lab.startServer({ mode: 'full', networks: [near] });
     const client = startUdhcpc('cli', ['-a500']);
     const { address } = await changed('given');
@@ -134,7 +134,7 @@ describe('in full mode', () => {
     expect(await readFile(join(lab.directory, 'leases'), 'utf8')).toContain('released');
   });
 
-  it('dhclient gets the address that is reserved for it, renews when half of it is over, and gives it back', async () => {
+  it('dhclient gets its reserved address, renews it at half the lease time and releases it', async () => {
     const mac = parseMac(/ether (\S+)/.exec(await lab.ip('cli', 'link show eth0'))?.[1] ?? '')!;
     const reservations = [{ mac, address: '10.101.0.20', hostName: 'cp-1' }];
     server = await lab.startServer({ mode: 'full', networks: [{ ...near, reservations, leaseTime: seconds(6) }] });
@@ -151,7 +151,7 @@ describe('in full mode', () => {
     expect(await changed('released')).toMatchObject({ address: '10.101.0.20' });
   });
 
-  it('a PXE client gets address and boot file in one', async () => {
+  it('a PXE client gets its address and boot file in one offer', async () => {
     server = await lab.startServer({ mode: 'full', networks: [near] });
     const client = startUdhcpc('cli', ['-V', 'PXEClient:Arch:00007:UNDI:003016', '-x', '0x5d:0007']);
     const { address } = await changed('given');
@@ -162,7 +162,7 @@ describe('in full mode', () => {
     );
   });
 
-  it('an address that a host uses without a lease is offered to nobody', async () => {
+  it('an address that a host uses without a lease is not offered', async () => {
     await lab.ip('oth', 'address add 10.101.0.100/24 dev eth0');
     const networks = [{ ...near, pool: { first: '10.101.0.100', last: '10.101.0.101' } }];
     server = await lab.startServer({ mode: 'full', networks });
@@ -171,7 +171,7 @@ describe('in full mode', () => {
     expect(await changed('conflict')).toMatchObject({ address: '10.101.0.100' });
   });
 
-  it('leases are known after a kill, and the client keeps its address', async () => {
+  it('leases survive a kill, and the client keeps its address', async () => {
     server = await lab.startServer({ mode: 'full', networks: [near] });
     const client = startUdhcpc('cli', []);
     const { address } = await changed('given');
@@ -182,7 +182,7 @@ describe('in full mode', () => {
     expect(await changed('renewed')).toMatchObject({ address });
   });
 
-  it('isc-dhcp-relay gets addresses of the network behind it, and the renewal comes without it', async () => {
+  it('a client behind isc-dhcp-relay gets an address of its own network and renews it directly', async () => {
     server = await lab.startServer({ mode: 'full', networks: [near, far] });
     await startRelay();
     const client = startUdhcpc('far', []);
@@ -192,7 +192,7 @@ describe('in full mode', () => {
     await lab.ip('far', `route add 10.101.0.0/24 via ${relayAddress}`);
     process.kill(Number(await readFile(join(lab.directory, 'udhcpc.pid'), 'utf8')), 'SIGUSR1');
     expect(await changed('renewed')).toMatchObject({ address });
-    // The relay hears the renewal in passing and sends it on once more, so that this is not always the last answer.
+    // The relay also forwards the renewal in transit, so this is not always the last reply.
     const ack = await untilLine(
       server,
       'the ACK leaves',
@@ -201,7 +201,7 @@ describe('in full mode', () => {
     expect(ack).toMatchObject({ to: { address, port: 68 } });
   });
 
-  it('refuses to start beside another DHCP server, and starts when it is told that there may be one', async () => {
+  it('refuses to start alongside another DHCP server unless that is allowed', async () => {
     await startDnsmasq();
     server = await lab.startServer({ mode: 'full', networks: [near], besideOthers: false });
     expect(linesOf(server.printed).find(({ type }) => type === 'fault')).toMatchObject({
@@ -212,14 +212,14 @@ describe('in full mode', () => {
     expect(linesOf(server.printed).at(-1)).toMatchObject({ type: 'listening' });
   });
 
-  it('starts alone when nobody answers', async () => {
+  it('starts when no other DHCP server responds', async () => {
     server = await lab.startServer({ mode: 'full', networks: [near], besideOthers: false });
     expect(linesOf(server.printed).at(-1)).toMatchObject({ type: 'listening' });
   });
 });
 
 describe('tshark', () => {
-  it('would say so if a packet were malformed', async () => {
+  it('reports a malformed packet', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     const at = { address: serverAddress, port: 67 };
     const broken = Buffer.from(ovmfPxeDiscover);
@@ -278,7 +278,7 @@ async function startRelay(): Promise<void> {
   await relay.until('the relay listens', 10_000, (printed) => printed.includes('Sending on   Socket') || undefined);
 }
 
-/** A client that only asks, from an address of its own. */
+/** Starts a client that only sends requests, from a static address. */
 async function startAsking(
   host: 'cli' | 'far',
   address: string,

@@ -10,7 +10,10 @@ export const otherServerAddress = '10.101.0.2';
 const upperAddress = '10.101.0.3';
 export const relayAddress = '10.101.7.1';
 
-/** Hosts, each a network namespace: our server, a client and another server on one bridge, and a client behind a relay. */
+/**
+ * One network namespace each: the Rackwright server, a client and another server on one bridge, a relay, and a client
+ * behind it.
+ */
 type Host = 'srv' | 'cli' | 'oth' | 'rel' | 'far';
 
 export interface PrintedLine {
@@ -74,7 +77,7 @@ export class DhcpLab {
     return runCommand('ip', ['netns', 'exec', this.#name(host), program, ...args]);
   }
 
-  /** The kernel ends the program should the test be killed. */
+  /** The kernel kills the program if the test process dies. */
   start(host: Host, program: string, args: readonly string[]): RunningProgram {
     const inside = ['ip', 'netns', 'exec', this.#name(host), program, ...args];
     const running = new RunningProgram('setpriv', ['--pdeathsig', 'KILL', ...inside]);
@@ -82,7 +85,7 @@ export class DhcpLab {
     return running;
   }
 
-  /** Our server, as soon as it listens or says why it does not. */
+  /** Starts the Rackwright DHCP server, and resolves when it listens or reports a fault. */
   async startServer(options: Partial<DhcpProgramOptions> & Pick<DhcpProgramOptions, 'mode'>): Promise<RunningProgram> {
     const program = join(import.meta.dirname, 'dhcp-server-program.ts');
     const all = { serverAddress, networks: [], path: join(this.directory, 'leases'), besideOthers: true, ...options };
@@ -105,7 +108,7 @@ export function linesOf(printed: string): PrintedLine[] {
     .map((line) => JSON.parse(line) as PrintedLine);
 }
 
-/** The first line that fits, as soon as it is printed. */
+/** Resolves with the first matching line. */
 export function untilLine(
   program: RunningProgram,
   what: string,

@@ -18,7 +18,7 @@ const offers = {
 };
 const classes = bootClasses(offers, serverAddress);
 
-/** One client of every class and architecture, told apart by the transaction id. */
+/** One client of every class and architecture, distinguished by transaction ID. */
 const clients = classes.flatMap((one) => one.architectures.map((architecture) => ({ one, architecture })));
 
 let lab: DhcpLab;
@@ -31,8 +31,8 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-describe('what is printed makes a real server tell every class of client what we would tell it', () => {
-  it('has UEFI by TFTP and HTTP, BIOS and iPXE among the classes', () => {
+describe('the printed config makes a real DHCP server send each client class the same boot file as Rackwright', () => {
+  it('covers UEFI over TFTP and HTTP, BIOS and iPXE', () => {
     expect(classes.map(({ title }) => title).toSorted()).toEqual([
       'arm64 UEFI HTTP, arm64 U-Boot HTTP: http://10.101.0.1:8080/talos-arm64.efi',
       'arm64 UEFI, arm64 U-Boot: talos-arm64.efi',
@@ -104,7 +104,7 @@ async function write(name: string, text: string): Promise<string> {
   return path;
 }
 
-/** Each client asks; then the server is stopped, for the next one. */
+/** Sends each client's request, then stops the server for the next test. */
 async function expectSameAnswers(server: RunningProgram): Promise<void> {
   const questions = clients.map(({ one: { vendorClass, isIpxe }, architecture }, index) =>
     Buffer.from(encodeDhcp({ ...discoverOf({ architecture, isIpxe, vendorClass }), xid: index + 1 })).toString('hex'),
@@ -140,5 +140,5 @@ const ours = (one: BootClass) => ({
   vendorSpecific: withoutEnd(one.options.find(([code]) => code === 43)?.[1]),
 });
 
-/** Kea leaves the end octet out, which nobody has to send (RFC 2132 section 8.4). */
+/** Kea omits the end octet, which is optional (RFC 2132 section 8.4). */
 const withoutEnd = (value: Uint8Array = new Uint8Array()) => Buffer.from(value).toString('hex').replace(/ff$/, '');

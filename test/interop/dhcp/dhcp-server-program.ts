@@ -1,4 +1,7 @@
-/** Our DHCP service on real sockets as a program of its own, because a process lives in one network namespace only. */
+/**
+ * Settings of the DHCP service, which runs on real sockets in its own process because a process has only one network
+ * namespace.
+ */
 
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
@@ -27,7 +30,7 @@ const offers = {
   httpOrigin: `http://${options.serverAddress}:8080`,
 };
 
-/** The real network, and a line for every DHCP datagram that leaves. */
+/** The real network, logging every outgoing DHCP datagram. */
 const watchedNetwork: Network = {
   ...nodeNetwork,
   openUdp: async (udp) => {

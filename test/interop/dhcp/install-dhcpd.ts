@@ -2,7 +2,7 @@ import { access } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runCommand } from '../../firmware/run-command.ts';
 
-/** ISC's dhcpd from Debian's package, unpacked only: its installation would start a DHCP server on this machine. */
+/** Unpacks ISC dhcpd from its Debian package. Installing it would start a DHCP server on this host. */
 export async function installDhcpd(directory: string): Promise<string> {
   const installed = '/usr/sbin/dhcpd';
   if (

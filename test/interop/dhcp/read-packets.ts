@@ -9,8 +9,8 @@ interface Sent {
 }
 
 /**
- * What tshark says of DHCP datagrams: how many it takes for DHCP, and each that it calls malformed or warns of. They are
- * written as a capture of bare IP packets.
+ * Writes the sent datagrams as a raw IP capture and runs tshark on it. Returns how many it decodes as DHCP, and those
+ * that it finds malformed or warns about.
  */
 export async function readPackets(path: string, lines: readonly PrintedLine[]) {
   const packets = lines.filter(({ type }) => type === 'sent').map((line) => ipPacket(line as unknown as Sent));
@@ -57,7 +57,7 @@ function record(packet: Buffer): Buffer {
   return Buffer.concat([header, packet]);
 }
 
-/** IPv4 and UDP headers; a UDP checksum of 0 says that there is none. */
+/** Adds IPv4 and UDP headers. A UDP checksum of 0 means none. */
 function ipPacket({ from, to, hex }: Sent): Buffer {
   const payload = Buffer.from(hex, 'hex');
   const header = Buffer.alloc(28);

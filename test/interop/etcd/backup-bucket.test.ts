@@ -22,7 +22,7 @@ let server: ReturnType<typeof spawn>;
 let login: { readonly keyId: string; readonly secret: string };
 let endpoint: string;
 
-/** moto's S3, which checks signatures with Amazon's own code once it has let in whoever makes the key. */
+/** moto's S3 server. After the requests that create the access key, it verifies signatures with Amazon's own code. */
 const serve = `
 import json, boto3
 from botocore.config import Config
@@ -59,7 +59,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-it('a foreign S3 server gets a copy, gives it back whole, and forgets what no rule keeps', async () => {
+it('a third-party S3 server stores a backup, returns it intact, and is pruned by the retention rules', async () => {
   const identity = await createSealIdentity();
   const { gunzipSync } = await import('node:zlib');
   const clear = gunzipSync(await readFile(snapshot));
@@ -82,7 +82,7 @@ it('a foreign S3 server gets a copy, gives it back whole, and forgets what no ru
   const left = await findCopies('rack-7', bucket, signal);
   expect(left.map(({ takenAt }) => takenAt.slice(0, 10))).toEqual(['2026-03-03', '2026-03-02']);
 
-  // The newest one was damaged since: the one before it is whole.
+  // The newest backup is now corrupt; the previous one is intact.
   await bucket.remove(newest?.name ?? '', signal);
   const damaged = join(folder, newest?.name ?? '');
   await writeFile(damaged, (await readFile(damaged)).subarray(0, -9));
@@ -92,7 +92,7 @@ it('a foreign S3 server gets a copy, gives it back whole, and forgets what no ru
   expect(fetched).toMatchObject({ path: join(home, 'rack-7-etcd-20260302T060000Z.db.age'), revision: 8 });
 });
 
-it('says in the words of the server why it does not take a copy', async () => {
+it('reports the server’s error when an upload is refused', async () => {
   const path = join(folder, 'rack-7-etcd-20260401T060000Z.db.age');
   await writeFile(path, 'sealed');
   const copy = (bucket: Bucket) => copyToBucket(path, bucket, signal, ports);

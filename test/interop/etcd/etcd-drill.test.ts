@@ -44,7 +44,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-it('a real etcd begins with the newest backup, and leaves nothing in clear behind', async () => {
+it('restores a real etcd from the newest backup and leaves no plaintext behind', async () => {
   const done = await drill(runProgramFor(undefined));
   expect(done).toMatchObject({
     takenAt: '2026-03-01T00:00:00Z',
@@ -57,7 +57,7 @@ it('a real etcd begins with the newest backup, and leaves nothing in clear behin
   for (const path of scratch) await expect(stat(path)).rejects.toThrow(basename(path));
 });
 
-it('says that a backup was only read where there is no etcd', async () => {
+it('reports that a backup was only read when etcd is not installed', async () => {
   const done = await drill(async () => ({ output: 'ENOENT' }));
   expect(done).toMatchObject({ revision: 8, onlyRead: 'etcd is not installed here' });
   expect(done.by).toBeUndefined();

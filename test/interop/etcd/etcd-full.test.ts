@@ -29,11 +29,11 @@ interface Told {
 }
 const statusOf = async ({ etcdctl }: RealMember) => {
   const [told] = JSON.parse(await etcdctl('endpoint', 'status', '-w', 'json')) as Told[];
-  if (told === undefined) throw new Error('etcd says nothing of itself');
+  if (told === undefined) throw new Error('etcd returned no status');
   return told.Status;
 };
 
-/** What Talos does for us, by the client of etcd. */
+/** The Talos etcd calls, implemented with etcdctl. */
 const fileOf = (member: RealMember): EtcdFile => ({
   name: member.name,
   async status() {
@@ -48,16 +48,16 @@ const fileOf = (member: RealMember): EtcdFile => ({
   },
 });
 
-it('three real members that were full take writes again', async () => {
+it('three real members accept writes again after recovery from NOSPACE', async () => {
   const [first] = members;
-  if (first === undefined) throw new Error('no etcd runs');
+  if (first === undefined) throw new Error('no etcd member is running');
   const value = 'x'.repeat(100_000);
   const fill = async () => {
     for (let at = 0; at < 200; at++) await first.etcdctl('put', '/registry/events/flood', value);
   };
   await expect(fill()).rejects.toThrow(/database space exceeded/);
   expect((await statusOf(first)).errors?.join()).toMatch(/^memberID:\d+ alarm:NOSPACE/);
-  // As the API server does every five minutes, also while etcd is full.
+  // Compact, as the API server does every five minutes even while etcd is full.
   const { revision } = (JSON.parse(await first.etcdctl('get', 'x', '-w', 'json')) as { header: { revision: number } })
     .header;
   await first.etcdctl('compact', '--physical', String(revision));

@@ -17,7 +17,7 @@ let members: readonly RealMember[] = [];
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
-  // The other flag: nobody waits until the members have known each other for five seconds.
+  // The other flag avoids waiting until the members have been connected for five seconds.
   const flags = ['--quota-backend-bytes', String(4 * 1024 * 1024), '--strict-reconfig-check=false'];
   members = await startEtcd(names, { address, directory, flags });
 });
@@ -38,19 +38,19 @@ const entries = names.map((name, at) => ({
   ...{ name, role: 'controlplane' as const, address: `10.0.0.${at + 1}`, disk: { serial: name } },
 }));
 
-/** Of each member, why it may not go down; `may go` when it may. */
+/** For each member, why it must not be stopped, or `may go`. */
 async function judge(): Promise<readonly string[]> {
   const cluster = await askEtcdCluster(entries, ask, signal);
   return names.map((name) => reasonNotToStop(cluster, name)?.reason ?? 'may go');
 }
 
-/** Every state is left as it was found. */
-describe('three real members of etcd', () => {
-  it('let each of them go while all are well', async () => {
+/** Each test restores the state that it changed. */
+describe('a real three-member etcd', () => {
+  it('allows stopping any member while all are healthy', async () => {
     expect(await judge()).toEqual(['may go', 'may go', 'may go']);
   });
 
-  it('have another leader before the one that leads goes down', async () => {
+  it('transfers leadership before the leader is stopped', async () => {
     const leads = async () => {
       const { leader } = await statusOfMember(memberOf('cp-1'));
       const ids = await Promise.all(members.map(async (one) => (await statusOfMember(one)).memberId));
@@ -65,16 +65,16 @@ describe('three real members of etcd', () => {
     expect(await leads()).toBe(after);
   });
 
-  it('let nobody go while a fourth is joining', async () => {
+  it('allows stopping no member while a fourth is joining', async () => {
     const { etcdctl } = memberOf('cp-1');
     const said = await etcdctl('member', 'add', 'cp-4', '--learner', `--peer-urls=${await freeUrl(address)}`);
     expect(await judge()).toEqual(names.map(() => expect.stringMatching(/ is still joining etcd$/) as string));
-    // It pads an id to sixteen places with spaces.
+    // etcdctl pads an ID to 16 characters with spaces.
     await etcdctl('member', 'remove', /Member +(\w+) added/.exec(said)?.[1] ?? '');
     expect(await judge()).toEqual(['may go', 'may go', 'may go']);
   });
 
-  it('let nobody go while one of them says that it is full', async () => {
+  it('allows stopping no member during a NOSPACE alarm', async () => {
     const { etcdctl } = memberOf('cp-2');
     const value = 'x'.repeat(100_000);
     const fill = async () => {
@@ -86,14 +86,14 @@ describe('three real members of etcd', () => {
     expect(await judge()).toEqual(['may go', 'may go', 'may go']);
   });
 
-  it('let only the one go that is stopped already', async () => {
+  it('allows stopping only the member that is already down', async () => {
     const { child } = memberOf('cp-3');
     child.kill('SIGKILL');
     await once(child, 'exit');
     const [first, second, third] = await judge();
     const needed = expect.stringMatching(/^cp-3 is not healthy, and etcd needs 2 of 3 members: /) as string;
     expect([first, second]).toEqual([needed, needed]);
-    // Nothing would be lost, but a machine whose etcd is down is looked at first.
+    // Quorum would be unaffected, but a node whose etcd is down has to be investigated first.
     expect(third).not.toBe('may go');
   });
 });

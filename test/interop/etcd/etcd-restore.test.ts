@@ -32,13 +32,13 @@ it.each([
   { of: 3, gives: 'snapshot' },
   { of: 5, gives: 'file' },
 ])(
-  'the $gives of the last of $of members begins a new cluster of one, and the data are the data',
+  'the $gives of the last of $of members restores a single-member cluster with the same data',
   async ({ of, gives }) => {
     const names = Array.from({ length: of }, (_, at) => `cp-${at + 1}`);
     const members = await startEtcd(names, { address, directory });
     running.push(...members);
     const [survivor, ...others] = members;
-    if (survivor === undefined) throw new Error('no etcd runs');
+    if (survivor === undefined) throw new Error('no etcd member is running');
     const objects = Object.fromEntries(
       Array.from({ length: 50 }, (_, at) => [`/registry/pods/${at}`, `pod ${at} ${'ü'.repeat(at)}`]),
     );
@@ -50,7 +50,7 @@ it.each([
     await stopEtcd(others);
     await expect(survivor.etcdctl('put', '/registry/pods/late', 'never')).rejects.toThrow();
 
-    // Talos passes on what its etcd streams; here that is what etcdctl was sent by the same call.
+    // Talos forwards the stream of its etcd; here it is what etcdctl received from the same call.
     const sent = join(directory, 'sent.db');
     await (gives === 'file' ? stopEtcd([survivor]) : survivor.etcdctl('snapshot', 'save', sent));
     const client = {
@@ -72,7 +72,7 @@ it.each([
       { spec, identities, folder: directory, signal },
       ports,
     );
-    // A member that was cut off earlier gives what it knows later, and with each run again.
+    // A member that was partitioned earlier supplies its stale state later, and again on every run.
     for (let runs = 0; runs < 7; runs++)
       await keepSnapshot(
         { machine: 'cp-2', pieces: createReadStream(behind) },

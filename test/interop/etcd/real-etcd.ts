@@ -4,12 +4,12 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-/** One member of a real etcd, in a process of its own. */
+/** One member of a real etcd cluster, in its own process. */
 export interface RealMember {
   readonly name: string;
   readonly endpoint: string;
   readonly child: ChildProcess;
-  /** etcdctl, asking this member; gives what it says. */
+  /** Runs etcdctl against this member and returns its output. */
   readonly etcdctl: (...words: readonly string[]) => Promise<string>;
 }
 
@@ -20,9 +20,9 @@ export async function runEtcdctl(...words: readonly string[]): Promise<string> {
 }
 
 /**
- * Starts members of one new cluster on a loopback address, each with its data in a folder of its name, and waits until they serve.
- * `peers`: where a member was restored to before, which has its cluster already. `command`: another etcd than that of the system.
- * `advertise`: where the others are to call a member that listens at this URL.
+ * Starts a new etcd cluster on a loopback address, with a data folder per member name, and waits until it serves.
+ * `peers`: the peer URLs of members that were restored from a snapshot. `command`: an etcd other than the system's.
+ * `advertise`: maps a member's listen URL to its advertised peer URL.
  */
 export async function startEtcd(
   names: readonly string[],
@@ -69,7 +69,7 @@ export async function stopEtcd(members: readonly RealMember[]): Promise<void> {
     if (child.exitCode === null && child.signalCode === null && child.kill('SIGKILL')) await once(child, 'exit');
 }
 
-/** It goes on to tell, and ends when nobody listens. */
+/** Resolves when etcd is ready. Keeps reading stderr, because etcd exits if the pipe closes. */
 const readyToServe = ({ stderr }: ChildProcess) =>
   new Promise<void>((ready, fail) => {
     let said = '';
@@ -77,7 +77,7 @@ const readyToServe = ({ stderr }: ChildProcess) =>
       said += chunk.toString();
       if (said.includes('ready to serve client requests')) ready();
     });
-    stderr?.once('end', () => fail(new Error(`etcd ended: ${said}`)));
+    stderr?.once('end', () => fail(new Error(`etcd exited: ${said}`)));
   });
 
 export async function freeUrl(address: string): Promise<string> {

@@ -1,7 +1,7 @@
 import type { TalosClient } from '../../../talos/index.ts';
 import { type RealMember, stopEtcd } from './real-etcd.ts';
 
-/** Ids have 64 bits, more than a number of JSON keeps: they are read from the text. */
+/** Runs etcdctl with JSON output. 64-bit IDs are quoted first, because JSON numbers would lose precision. */
 const askJson = async ({ etcdctl }: RealMember, ...words: readonly string[]): Promise<unknown> =>
   JSON.parse((await etcdctl(...words, '-w', 'json')).replaceAll(/":(\d{16,})/g, '":"$1"'));
 
@@ -22,12 +22,12 @@ interface Told {
 }
 export const statusOfMember = async (member: RealMember) => {
   const [told] = (await askJson(member, 'endpoint', 'status')) as Told[];
-  if (told === undefined) throw new Error('etcd says nothing of itself');
+  if (told === undefined) throw new Error('etcd returned no status');
   const { header, leader, errors = [] } = told.Status;
   return { memberId: BigInt(header.member_id), leader: leader === undefined ? undefined : BigInt(leader), errors };
 };
 
-/** What Talos asks its own member for us, by the client of etcd. */
+/** The Talos etcd calls for one member, implemented with etcdctl. */
 export const talosOfMember = (member: RealMember, members: readonly RealMember[]) =>
   ({
     etcdMembers: async () =>
@@ -47,7 +47,7 @@ export const talosOfMember = (member: RealMember, members: readonly RealMember[]
       await members.find((one) => one !== member)?.etcdctl('member', 'remove', memberId.toString(16));
       await stopEtcd([member]);
     },
-    // As Talos does: any other voter that is there.
+    // Like Talos, transfers leadership to any other voting member.
     async etcdForfeitLeadership() {
       const { memberId, leader } = await statusOfMember(member);
       if (memberId !== leader) return;
