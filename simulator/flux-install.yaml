@@ -1,6 +1,6 @@
 # A stand-in for Flux's release manifest, written for the demo and the tests of this project: it has the shape of the
-# release (namespace, definitions, accounts, rights, quota, policies, services and one Deployment a controller, with the
-# same arguments, ports, probes and volumes), definitions without a schema, and images that do not exist.
+# release (Namespace, CRDs, ServiceAccounts, RBAC, quota, policies, Services and a Deployment per controller, with the
+# same arguments, ports, probes and volumes), CRDs without a schema, and images that do not exist.
 # For a real cluster take install.yaml of a Flux release instead.
 ---
 apiVersion: v1

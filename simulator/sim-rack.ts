@@ -142,7 +142,9 @@ export async function startRack(
 async function holdPlace(address: string): Promise<{ close(): Promise<void> }> {
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (reason) => reject(new Error(`a simulated rack is already running on ${address}`, { cause: reason })));
+    server.once('error', (reason) =>
+      reject(new Error(`a simulated rack is already running on ${address}`, { cause: reason })),
+    );
     server.listen(50_000, address, resolve);
   });
   return {

@@ -220,7 +220,12 @@ describe('a simulated Talos node', () => {
 
   it.each([
     { talosVersion: 'v1.13.9', says: 'a dry run cancels the try-mode rollback', survives: false, goesBackTo: 'first' },
-    { talosVersion: 'v1.14.2', says: 'a dry run does not cancel the try-mode rollback', survives: true, goesBackTo: 'first' },
+    {
+      talosVersion: 'v1.14.2',
+      says: 'a dry run does not cancel the try-mode rollback',
+      survives: true,
+      goesBackTo: 'first',
+    },
     {
       talosVersion: 'v1.14.3',
       says: 'a second try rolls back to the config from before both',

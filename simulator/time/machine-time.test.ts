@@ -70,7 +70,7 @@ describe('the clock of a simulated machine', () => {
     return { lone, client };
   };
 
-  it('is reported by the API together with the NTP server\'s time', async () => {
+  it("is reported by the API together with the NTP server's time", async () => {
     const { client } = await start(hour, false, 'agrees');
     const { local, ahead } = await client.time();
     // Two readings of one clock, which may be a millisecond apart.

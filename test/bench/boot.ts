@@ -26,9 +26,7 @@ try {
   for (const [name, run] of Object.entries(benches)) {
     if (chosen.length > 0 && !chosen.includes(name)) continue;
     process.stderr.write(`${name} …\n`);
-    await run(bench).catch((reason: unknown) =>
-      bench.report.addMissing(`${name}: remaining goals`, String(reason)),
-    );
+    await run(bench).catch((reason: unknown) => bench.report.addMissing(`${name}: remaining goals`, String(reason)));
   }
   console.log(bench.report.text);
   console.log(

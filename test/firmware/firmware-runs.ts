@@ -73,7 +73,7 @@ export const ways: readonly Way[] = [
   {
     id: 'undionly',
     firmware: 'seabios',
-    name: 'SeaBIOS, Debian’s undionly.kpxe over TFTP, then its own question',
+    name: 'SeaBIOS, Debian’s undionly.kpxe over TFTP, then a DHCP request from iPXE',
     files: ['undionly.kpxe', ...kernelByIpxe],
     hidesIpxe: true,
     fails: romAstray,
@@ -81,7 +81,7 @@ export const ways: readonly Way[] = [
   {
     id: 'snponly',
     firmware: 'ovmf-pxe',
-    name: 'OVMF x64, Debian’s snponly.efi over TFTP, then its own question',
+    name: 'OVMF x64, Debian’s snponly.efi over TFTP, then a DHCP request from iPXE',
     files: ['snponly.efi', ...kernelByIpxe],
     intent: { kind: 'boot', through: 'ipxe' },
     fails: edk2Astray,
@@ -96,7 +96,7 @@ export const ways: readonly Way[] = [
   {
     id: 'ovmf-two-step',
     firmware: 'ovmf-pxe',
-    name: 'OVMF x64, PXE over TFTP in two steps: offered without option 43, so that it asks on port 4011',
+    name: 'OVMF x64, PXE over TFTP in two steps: the offer omits option 43, so it queries port 4011',
     files: ['talos-amd64.efi'],
     asksTwice: true,
     beside: ['silent'],
@@ -104,7 +104,7 @@ export const ways: readonly Way[] = [
   {
     id: 'ovmf-secure-signed',
     firmware: 'ovmf-secure',
-    name: 'OVMF x64 with Secure Boot, UEFI HTTP boot; the UKI is signed with a key that it knows',
+    name: 'OVMF x64 with Secure Boot, UEFI HTTP boot; the UKI is signed with an enrolled key',
     files: ['talos-amd64.efi'],
     isSigned: true,
     beside: ['silent'],
@@ -121,7 +121,7 @@ export const ways: readonly Way[] = [
   {
     id: 'u-boot-full',
     firmware: 'u-boot',
-    name: 'U-Boot arm64, its EFI boot from the network over TFTP, with `boot.dhcp: full`',
+    name: 'U-Boot arm64, EFI network boot over TFTP, with `boot.dhcp: full`',
     files: ['talos-arm64.efi'],
     addressesTo: 'everybody',
     ownMac: '52:52:52:52:52:52',
@@ -163,7 +163,7 @@ export const ways: readonly Way[] = [
   {
     id: 'ovmf-through-http',
     firmware: 'ovmf-ipv4',
-    name: 'OVMF x64 that asks by PXE first, with `boot.through: uefi-http`',
+    name: 'OVMF x64 that tries PXE first, with `boot.through: uefi-http`',
     files: ['talos-amd64.efi'],
     intent: { kind: 'boot', through: 'uefi-http' },
     beside: ['silent'],

@@ -192,7 +192,7 @@ describe('generated files', () => {
     'the capture of %s is unchanged',
     async (id, run) => {
       const { lines } = await resultOf(run);
-      const title = `${run.way.name}\nbeside a DHCP server that ${lans[run.lan].words}${run.isStranger ? '; not in the rack' : ''}`;
+      const title = `${run.way.name}\nwith a DHCP server that ${lans[run.lan].words}${run.isStranger ? '; not in the rack' : ''}`;
       const path = join(root, 'pxe', 'testdata', 'captures', `${id}.txt`);
       await expect(renderCapture(title, lines)).toMatchFileSnapshot(path);
     },

@@ -7,16 +7,16 @@ const dhcpServerAddress = '10.98.0.2';
 
 /** DHCP server configurations, by the boot options that the network's own server sends. */
 export const lans = {
-  silent: { words: 'gives addresses and says nothing of booting', options: [] },
+  silent: { words: 'sends no boot options', options: [] },
   'option-60': {
     words: 'sends option 60 `PXEClient` and no boot file',
     options: ['--dhcp-option-force=60,PXEClient'],
   },
   stale: {
-    words: 'sends options 66 and 67 of a boot server that is long gone',
+    words: 'sends stale options 66 and 67',
     options: ['--dhcp-option-force=66,10.98.0.66', '--dhcp-option-force=67,stale.efi'],
   },
-  none: { words: 'is not there: Rackwright is the only one', options: [] },
+  none: { words: 'is Rackwright itself', options: [] },
 } as const;
 
 export type Lan = keyof typeof lans;

@@ -34,54 +34,53 @@ export function renderFirmwarePage(results: readonly RunResult[], versions: Vers
   const resultOf = (way: string, lan: Lan) =>
     results.find(({ run }) => run.way.id === way && run.lan === lan && !run.isStranger);
   const stranger = results.find(({ run }) => run.isStranger);
-  return `# Firmware that was booted
+  return `# Tested firmware
 
-Made by the suite \`test/firmware\` from what it saw; it fails when this page says anything else. Nothing here was run on real
-hardware. Each machine is powered on in QEMU ${versions['qemu-system-x86']} without KVM, in a network of its own, beside another host with dnsmasq
-${versions['dnsmasq-base']} as the network's DHCP server. Rackwright answers on the ports 67, 4011, 69 and 8080. The boot file is a UKI that stands in for
-Talos: Debian's cloud kernel, busybox, systemd's stub. *Boots* means: Linux runs with the command line that is embedded in the
-UKI, and a shell answers what is typed.
+The suite \`test/firmware\` generates this page from its results and fails when the page differs. Nothing here was run on real
+hardware. Each machine boots in QEMU ${versions['qemu-system-x86']} without KVM, on an isolated network where dnsmasq ${versions['dnsmasq-base']} is the DHCP server.
+Rackwright listens on ports 67, 4011, 69 and 8080. The boot file is a UKI that stands in for Talos: Debian's cloud kernel, busybox
+and the systemd stub. *Boots* means that Linux runs with the command line embedded in the UKI and a shell responds to input.
 
 Firmware: OVMF ${versions['ovmf']}, AAVMF ${versions['qemu-efi-aarch64']}, SeaBIOS ${versions['seabios']}, U-Boot ${versions['u-boot-qemu']}, QEMU's iPXE ROM ${versions['ipxe-qemu']}, Debian's iPXE ${versions['ipxe']}.
 
-| way to boot | ${allLans.map((lan) => `the DHCP server ${lans[lan].words}`).join(' | ')} |
+| Boot method | ${allLans.map((lan) => `the DHCP server ${lans[lan].words}`).join(' | ')} |
 |---|${allLans.map(() => '---').join('|')}|
 ${everywhere.map((way) => `| ${way.name} | ${allLans.map((lan) => outcomeOf(resultOf(way.id, lan))).join(' | ')} |`).join('\n')}
 
-What was run in one place only:
+Boot methods tested with one DHCP server configuration:
 
-| way to boot | the DHCP server | |
+| Boot method | DHCP server | Result |
 |---|---|---|
 ${once.map((result) => `| ${result.run.way.name} | ${lans[result.run.lan].words} | ${outcomeOf(result)} |`).join('\n')}
 
-Not in the rack: OVMF by PXE asks three times and ${stranger?.lines.some((line) => line['type'] === 'sent') ? 'is answered' : 'gets not one datagram'}.
+A machine that is not in the rack file (OVMF, PXE) sends three requests and ${stranger?.lines.some((line) => line['type'] === 'sent') ? 'is answered' : 'gets no reply'}.
 
-## What each asks, and what it gets
+## Requests and boot decisions
 
-| way to boot | asks as | is answered | fetches |
+| Boot method | Client class | Boot decision | Files fetched |
 |---|---|---|---|
 ${ways.map((way) => `| ${way.name} | ${talkOf(resultOf(way.id, way.beside?.[0] ?? 'silent')).join(' | ')} |`).join('\n')}
 
-Datagram by datagram: \`pxe/testdata/captures\`.
+Packet captures: \`pxe/testdata/captures\`.
 
-## What to know
+## Known behavior
 
-- **Option 60 on the network's DHCP server** (\`PXEClient\` without a boot file) makes firmware take that server for the one that
-  has the boot file: EDK2's PXE asks it on port 4011 and nobody else, iPXE takes its empty offer. No offer without an
-  address can win against it: take the option off the server ([how](runbooks/option-60.md)), or give firmware its addresses with
-  \`boot.dhcp: firmware\`. UEFI HTTP boot does not mind.
-- **Secure Boot** refuses a UKI whose signature it does not know with \`Access Denied\`; \`rackwright boot trace\` says so. The key of the
-  row that boots is the one that Debian publishes for tests.
-- **U-Boot** takes its boot file from the server that gave its address: it has no ears for a second offer. So it boots where that server
-  is Rackwright, or was told by \`rackwright dhcp print\`.
-- **iPXE** prefers a file name that came with its address, be it of long ago. Offers to iPXE therefore have a higher priority (option
-  175, sub-option 1), and win.
-- **undionly.kpxe**: the iPXE ROM is the only BIOS network ROM that could be had. For this row the test takes iPXE's own options out
-  of its messages until the loader was fetched, so that it is answered as another maker's ROM would be. The first offer then has
-  no priority, and the ROM, which is iPXE after all, is led astray; what another ROM does there was not seen.
-- **Two steps**: no firmware that could be had insists on port 4011. EDK2 asks there when the offer has no option 43; for that row the
-  test takes it out of our offers.
-- Not run: IPv6, and Secure Boot on arm64.
+- **Option 60 on the network's DHCP server** (\`PXEClient\` without a boot file) makes firmware treat that server as the boot server:
+  EDK2's PXE queries only that server on port 4011, and iPXE uses its empty offer. A ProxyDHCP offer cannot override this. Remove the
+  option from the server ([runbook](runbooks/option-60.md)), or let Rackwright assign addresses to firmware with
+  \`boot.dhcp: firmware\`. UEFI HTTP boot is not affected.
+- **Secure Boot** rejects a UKI that is not signed with an enrolled key with \`Access Denied\`; \`rackwright boot trace\` reports this.
+  The signed UKI in the table uses Debian's public test key.
+- **U-Boot** ignores ProxyDHCP offers and takes its boot file from the server that assigned its address. That server must be
+  Rackwright, or be configured with the output of \`rackwright dhcp print\`.
+- **iPXE** prefers a file name that came with its address, even a stale one. Rackwright therefore gives its offers to iPXE a higher
+  priority (option 175, sub-option 1), which overrides it.
+- **undionly.kpxe**: the iPXE ROM is the only BIOS network ROM available for testing. For this row the test strips iPXE's options from
+  its messages until the loader has been fetched, so that it is treated like a NIC vendor's ROM. The first offer then has no priority,
+  so the ROM, being iPXE, follows the stale file name. Other ROMs were not tested.
+- **Two-step PXE**: none of the available firmware requires port 4011. EDK2 queries it when the offer has no option 43, so for that
+  row the test strips the option from Rackwright's offers.
+- Not tested: IPv6, and Secure Boot on arm64.
 `;
 }
 
@@ -93,7 +92,7 @@ function outcomeOf(result: RunResult | undefined): string {
     : outcome.kind === 'failed'
       ? `stops with \`${outcome.console.trim()}\``
       : outcome.kind === 'disk'
-        ? 'starts its disk'
+        ? 'boots from disk'
         : 'ignored';
 }
 

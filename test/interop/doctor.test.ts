@@ -65,7 +65,7 @@ describe('rackwright doctor boot', () => {
     const firewall = (await diagnose()).findings.find(({ id }) => id === 'boot/firewall');
     expect(firewall).toMatchObject({
       verdict: 'fail',
-      says: expect.stringMatching(/no rule names TCP 8080$/) as string,
+      says: expect.stringMatching(/has no rule for TCP 8080$/) as string,
     });
   });
 });

@@ -38,14 +38,10 @@ describe('an event stream over a half-open connection', () => {
   it.each([
     ['on an idle link', 'nothing'],
     ['while the kernel retransmits a call', 'calls'],
-  ])(
-    'fails long before the kernel’s 15-minute timeout, %s',
-    { timeout: 180_000 },
-    async (_, calls) => {
-      const watcher = run(mine, 'talos-watch-program.ts', '10.99.0.2', calls);
-      await watcher.until('the watcher', 60_000, prints('hears address'));
-      await ip(`-n ${theirs} link set eth0 down`);
-      expect(await watcher.until('the stream', 90_000, prints('broke off: talos/unreachable'))).toBe(true);
-    },
-  );
+  ])('fails long before the kernel’s 15-minute timeout, %s', { timeout: 180_000 }, async (_, calls) => {
+    const watcher = run(mine, 'talos-watch-program.ts', '10.99.0.2', calls);
+    await watcher.until('the watcher', 60_000, prints('hears address'));
+    await ip(`-n ${theirs} link set eth0 down`);
+    expect(await watcher.until('the stream', 90_000, prints('broke off: talos/unreachable'))).toBe(true);
+  });
 });

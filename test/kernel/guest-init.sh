@@ -1,5 +1,5 @@
 #!/usr/lib/guest/busybox sh
-# The first program of the guest: makes a root of the agent's image what a program of Linux expects, and starts guest-program.ts.
+# The guest's init: mounts the standard file systems in the node agent image, loads modules and starts guest-program.ts.
 /usr/lib/guest/busybox --install -s /usr/lib/guest
 export PATH=/usr/sbin:/usr/bin:/usr/lib/guest HOME=/ TZ=UTC LC_ALL=C DM_DISABLE_UDEV=1 LVM_SUPPRESS_FD_WARNINGS=1
 mkdir -p /proc /sys /dev /run /tmp /mnt
@@ -10,7 +10,7 @@ mount -t tmpfs run /run
 mount -t tmpfs tmp /tmp
 depmod -a
 modprobe -a virtio_pci virtio_scsi sd_mod dm-thin-pool dm-mirror dm-crypt raid1 dm-raid fuse
-# Otherwise the kernel would call drbdadm, which knows none of our resources.
+# Otherwise the kernel would call drbdadm, which has no config for the test resources.
 modprobe drbd usermode_helper=/bin/true
 ifconfig lo 127.0.0.1
 stty -F /dev/ttyS1 raw -echo

@@ -82,8 +82,8 @@ describe('the node agent on a real kernel', () => {
 
     const { obstacles: shared } = await ask({ do: 'look', disks: wanted('HALF1', 'RAID2') });
     expect(shared.toSorted()).toEqual([
-      `md0 lies on ${raid1}, too, which is not named`,
-      `the volume group both lies on ${half2}, too, which is not named`,
+      `md0 also uses ${raid1}, which is not selected`,
+      `volume group both also uses ${half2}, which is not selected`,
     ]);
     const all = ['HALF1', 'HALF2', 'RAID1', 'RAID2', 'LUKS', 'PARTS'];
     const { obstacles, disks } = await empty(...all);
@@ -107,7 +107,7 @@ describe('the node agent on a real kernel', () => {
         ' && ',
       ),
     );
-    expect((await empty('DRBD2')).obstacles).toEqual([`${nameOf('DRBD2')} is used by drbd2, a copy of h2`]);
+    expect((await empty('DRBD2')).obstacles).toEqual([`${nameOf('DRBD2')} is used by drbd2, a replica of h2`]);
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       replicas: [
         { resource: 'h1', volumes: [{ diskState: 'UpToDate', replication: { peer: 'SyncSource' } }] },
@@ -154,11 +154,11 @@ describe('the node agent on a real kernel', () => {
     await guest.shell(`echo offline > /sys/block/${nameOf('DYING')}/device/state`);
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       groups: expect.arrayContaining([
-        { what: 'volume group thin', troubles: [expect.stringContaining('100% of its room')] },
+        { what: 'volume group thin', troubles: [expect.stringContaining('100% of its data space')] },
       ]) as unknown,
       thinPools: [{ name: 'pool', usedPercent: 100, health: 'out_of_data' }],
       disks: expect.arrayContaining([
-        expect.objectContaining({ path: diskOf('DYING'), troubles: ['does not answer'] }),
+        expect.objectContaining({ path: diskOf('DYING'), troubles: ['is not responding'] }),
         expect.objectContaining({ path: diskOf('OLD'), serial: 'OLD', troubles: [] }),
         expect.objectContaining({ serial: 'NVME1', temperatureCelsius: 50, troubles: [] }),
       ]) as unknown,
@@ -203,8 +203,8 @@ describe('the node agent on a real kernel', () => {
     );
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       groups: expect.arrayContaining([
-        { what: 'volume group safe', troubles: ['lacks a disk'] },
-        { what: 'mirror safe-data_tdata', troubles: ['has lost a half'] },
+        { what: 'volume group safe', troubles: ['is missing a disk'] },
+        { what: 'mirror safe-data_tdata', troubles: ['has a failed mirror leg'] },
       ]) as unknown,
     });
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('M2', 'M3') })).toEqual(arranged);
@@ -243,7 +243,7 @@ describe('the node agent on a real kernel', () => {
     );
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       groups: expect.arrayContaining([
-        { what: 'array md1', troubles: ['lacks a disk'] },
+        { what: 'array md1', troubles: ['is missing a disk'] },
         { what: 'zpool local_z', troubles: ['is DEGRADED'] },
       ]) as unknown,
     });

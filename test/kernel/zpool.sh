@@ -1,5 +1,5 @@
 #!/usr/lib/guest/busybox sh
-# The zpool of zfs-fuse where Talos has that of OpenZFS. It has no `wait`, and prints no GUIDs: paths stand for them.
+# Adapts the zpool of zfs-fuse to the OpenZFS one in Talos. It has no `wait` and prints no GUIDs, so paths replace them.
 case "$1 $2" in
   'status -L') exec /usr/sbin/zpool status "$3" ;;
   'status -g') /usr/sbin/zpool status "$3" | sed 's| sd| /dev/sd|' ;;

@@ -26,7 +26,7 @@ describe('applyFields', () => {
     expect(both.object).toEqual(pod({ name: 'a', image: 'x' }, { name: 'b', image: 'y' }));
   });
 
-  it('rejects a value that conflicts with another manager\'s, naming the manager and the field', () => {
+  it("rejects a value that conflicts with another manager's, naming the manager and the field", () => {
     const ours = apply(fresh, pod({ name: 'a', image: 'x' }), 'first');
     try {
       apply(ours, pod({ name: 'a', image: 'y' }), 'second');
@@ -69,7 +69,7 @@ describe('applyFields', () => {
     expect(() => apply(ours, args('2'), 'b')).toThrow('conflict with "a"');
   });
 
-  it('does not clear other managers\' entries when an empty map is applied', () => {
+  it("does not clear other managers' entries when an empty map is applied", () => {
     const ours = apply(fresh, deployment({ strategy: { type: 'Recreate' } }), 'a');
     expect(apply(ours, deployment({ strategy: {} }), 'b').object).toEqual(
       deployment({ strategy: { type: 'Recreate' } }),

@@ -1,5 +1,5 @@
 /*
- * Plays many DHCP clients behind one relay agent (RFC 2131; giaddr = LOCAL), each with a MAC address of its own.
+ * Simulates many DHCP clients behind one relay agent (RFC 2131; giaddr = LOCAL), each with a MAC address of its own.
  *
  *   dhcp-load SERVER LOCAL MODE COUNT MACS OUTSTANDING
  *     pxe    DISCOVERs of PXE firmware, until COUNT were answered
@@ -63,7 +63,7 @@ static void begin(void) {
   x->state = DISCOVER, x->begun = now();
   say(begun++, DISCOVER, 0, 0);
 }
-/* Whether an exchange came to its end. */
+/* Whether an exchange completed. */
 static int take(uint8_t *b, int size) {
   uint32_t xid;
   if (size < 241 || b[0] != 2 || memcmp(b + 236, "\x63\x82\x53\x63", 4)) return 0;

@@ -1,5 +1,5 @@
 /*
- * Reads one file over HTTP again and again, over kept connections, and counts its bytes.
+ * Reads one file over HTTP repeatedly, on keep-alive connections, and counts its bytes.
  *
  *   http-load PORT PATH CONNECTIONS SECONDS
  *
@@ -48,7 +48,7 @@ int main(int count, char **argument) {
       if (n <= 0) continue;
       bytes += n;
       char *p = room;
-      if (c->left == 0) { /* In the header: looked for in what came so far. */
+      if (c->left == 0) { /* Still in the header: search the bytes received so far. */
         int take = n < (int)sizeof c->text - 1 - c->head ? n : (int)sizeof c->text - 1 - c->head;
         memcpy(c->text + c->head, p, take), c->text[c->head + take] = 0;
         char *body = strstr(c->text, "\r\n\r\n"), *length = strcasestr(c->text, "\r\ncontent-length:");

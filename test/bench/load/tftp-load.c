@@ -1,6 +1,6 @@
 /*
- * Reads one file over TFTP again and again and compares every byte with a local copy: a wrong byte, a missing block or a
- * wrong length is a failure, never a fast result. Loss and delay are made here, so no privilege is needed: each packet is
+ * Reads one file over TFTP repeatedly and compares every byte with a local copy: a wrong byte, a missing block or a
+ * wrong length is a failure, never a fast result. Loss and delay are simulated here, so no privilege is needed: each packet is
  * lost with the same probability either way, and what is sent is held back for the round-trip time.
  *
  *   tftp-load PORT NAME COPY BLOCK_SIZE WINDOW AT_ONCE IN_ALL LOSS_PERCENT ROUND_TRIP_MS SEED
@@ -120,7 +120,7 @@ static void take(struct transfer *x, uint8_t *p, int size, struct sockaddr_in *f
   }
   if (p[1] != DATA) return;
   int16_t ahead = (int16_t)((p[2] << 8 | p[3]) - (uint16_t)x->next);
-  if (ahead) { /* A gap is told once. The last block again means that its ACK was lost. */
+  if (ahead) { /* A gap is reported once. A repeated last block means that its ACK was lost. */
     if (ahead > 0 && x->window > 1 && !x->told_gap) x->told_gap = 1, x->in_window = 0, acknowledge(x, x->next - 1);
     if (ahead == -1) x->in_window = 0, acknowledge(x, x->next - 1);
     return;
@@ -191,7 +191,7 @@ int main(int count, char **argument) {
     for (int i = 0; i < begun; i++) {
       struct transfer *x = &all[i];
       if (x->socket < 0) continue;
-      if (x->is_over) { /* Its last ACK may still be held. */
+      if (x->is_over) { /* Its last ACK may still be delayed. */
         if (looked - x->ended < (uint64_t)(round_trip * 2e6)) continue;
         close(x->socket), x->socket = -1, over++;
         if (x->is_ok) times[ok++] = (x->ended - x->begun) / 1e6;

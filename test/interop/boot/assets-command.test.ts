@@ -38,8 +38,8 @@ describe('rackwright assets', () => {
     expect([dry.code, factory.requests]).toEqual([2, []]);
     expect(dry.out).toContain(keys[0]);
     expect((await cli('pull')).code).toBe(0);
-    expect(await cli('pull')).toMatchObject({ code: 0, out: 'Everything is in the cache.\n' });
-    expect((await cli('verify')).out).toBe(keys.map((key) => `${key} is as pinned\n`).join(''));
+    expect(await cli('pull')).toMatchObject({ code: 0, out: 'All boot assets are cached.\n' });
+    expect((await cli('verify')).out).toBe(keys.map((key) => `${key} matches its pin\n`).join(''));
     const { items } = JSON.parse((await cli('list', '-o', 'json')).out) as { items: object[] };
     expect(items).toMatchObject(keys.map((key) => ({ key, isCached: true, from: factory.url })));
     expect((await cli('list', '-o', 'name')).out).toBe(keys.map((key) => `${key}\n`).join(''));

@@ -39,7 +39,7 @@ describe('the signature of a UKI that sbsign signed', () => {
   });
 
   it('is rejected when made with another key', async () => {
-    expect(await whyNot('foreign.efi')).toBe('it was signed by somebody else than CN=factory');
+    expect(await whyNot('foreign.efi')).toBe('it was not signed by CN=factory');
   });
 
   it('is reported as missing on an unsigned UKI', async () => {
@@ -59,7 +59,7 @@ describe('the signature of a UKI that sbsign signed', () => {
       const changed = Buffer.from(signed);
       changed[place] = (changed[place] ?? 0) ^ 1;
       await writeFile(at('changed.efi'), changed);
-      expect(await whyNot('changed.efi')).toBe('its content is not what was signed');
+      expect(await whyNot('changed.efi')).toBe('its content does not match the signed digest');
     }
     for (const place of [image.certificates.offsetBytes + 60, signed.length - 100]) {
       const changed = Buffer.from(signed);
@@ -68,7 +68,7 @@ describe('the signature of a UKI that sbsign signed', () => {
       expect(await whyNot('changed.efi')).toEqual(expect.any(String));
     }
     await writeFile(at('changed.efi'), Buffer.concat([signed, Buffer.alloc(8)]));
-    expect(await whyNot('changed.efi')).toBe('its signature is not the end of the file');
+    expect(await whyNot('changed.efi')).toBe('its signature is not at the end of the file');
   });
 });
 

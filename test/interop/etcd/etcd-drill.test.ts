@@ -59,6 +59,6 @@ it('restores a real etcd from the newest backup and leaves no plaintext behind',
 
 it('reports that a backup was only read when etcd is not installed', async () => {
   const done = await drill(async () => ({ output: 'ENOENT' }));
-  expect(done).toMatchObject({ revision: 8, onlyRead: 'etcd is not installed here' });
+  expect(done).toMatchObject({ revision: 8, onlyRead: 'etcd is not installed on this computer' });
   expect(done.by).toBeUndefined();
 });

@@ -91,7 +91,7 @@ describe('a real three-member etcd', () => {
     child.kill('SIGKILL');
     await once(child, 'exit');
     const [first, second, third] = await judge();
-    const needed = expect.stringMatching(/^cp-3 is not healthy, and etcd needs 2 of 3 members: /) as string;
+    const needed = expect.stringMatching(/^cp-3 is not healthy, and quorum requires 2 of 3 members: /) as string;
     expect([first, second]).toEqual([needed, needed]);
     // Quorum would be unaffected, but a node whose etcd is down has to be investigated first.
     expect(third).not.toBe('may go');
