@@ -24,7 +24,7 @@ export async function measureInstalls(machines: number): Promise<Record<'screen'
     console.log(`  install with ${face}: ${seconds.toFixed(1)} s`);
     took[face] += (2 * seconds) / turns.length;
     await site.close();
-    if (exitCode !== 0 || out.includes('LANE') !== (face === 'screen'))
+    if (exitCode !== 0 || out.includes('ELAPSED') !== (face === 'screen'))
       throw new Error(`install with ${face} failed: ${out.slice(-500)}`);
   }
   return took;

@@ -53,7 +53,10 @@ describe('rackwright doctor boot', () => {
     const diagnosis = await diagnose();
     expect(found(diagnosis)).toContain('fail boot/dhcp-server');
     const port = diagnosis.findings.find(({ id }) => id === 'boot/port-tftp');
-    expect(port).toMatchObject({ verdict: 'fail', says: expect.stringMatching(/^dnsmasq \(pid \d+\)/) as string });
+    expect(port).toMatchObject({
+      verdict: 'fail',
+      says: expect.stringMatching(/ is in use by dnsmasq \(pid \d+\)$/) as string,
+    });
   });
 
   it('reads the firewall of this host', async () => {

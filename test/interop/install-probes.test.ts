@@ -65,7 +65,7 @@ describe('the holder of an address', () => {
     expect(await probe('arp', 'eth0', '10.99.0.9')).toEqual({ kind: 'nobody' });
   });
 
-  it('is reported as unknown only after a fresh ARP request', async () => {
+  it('is reported with an unexpected MAC only after a fresh ARP request', async () => {
     expect(await probe('arp', 'eth0', '10.99.0.2')).toEqual({ kind: 'somebody', mac: theirMac });
   });
 

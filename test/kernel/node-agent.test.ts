@@ -136,7 +136,7 @@ describe('the node agent on a real kernel', () => {
     await guest.shell(
       'drbdadm disconnect h2 && drbdsetup primary 2 && echo kept | dd of=/dev/drbd1 conv=fsync && echo lost | dd of=/dev/drbd2 conv=fsync',
     );
-    expect(await link(2, 'discard')).toEqual(['it is Primary there: stop the pod that uses it']);
+    expect(await link(2, 'discard')).toEqual(['the resource is Primary: stop the pod that uses it']);
     await guest.shell('drbdsetup secondary 2');
     expect(await link(2, 'connect')).toEqual([]);
     await guest.shell(`until dmesg | grep -q Split-Brain; do sleep 0.2; done; ${until('cs:StandAlone')}`);
