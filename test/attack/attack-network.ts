@@ -1,8 +1,8 @@
 import { runCommand } from '../firmware/run-command.ts';
 
-/** The rack's own network, and where in it each of the three lives. */
+/** The addresses of the test network, for the boot server, the rack and the attacker. */
 export const attacked = {
-  /** The number of its site, as test/sim/site/start-site.ts wants one, and the ports that follow from it. */
+  /** The rack number that `startSite` requires, and the ports derived from it. */
   number: 211,
   ports: { dhcp: 20_211, tftp: 22_211, http: 23_211 },
 
@@ -15,15 +15,18 @@ export const attacked = {
 type Host = 'server' | 'rack' | 'stranger';
 
 /**
- * One Ethernet segment of network namespaces: the computer that Rackwright runs on, a simulated rack, and somebody who plugged
- * a computer in. Each of the latter two answers at every address of its own range.
+ * One Ethernet segment made of three network namespaces: the computer that runs Rackwright, a simulated rack and an
+ * attacker. The rack and the attacker each answer at every address of their own range.
  */
 export class AttackNetwork {
   static #count = 0;
   readonly #name = `a-${process.pid}-${(AttackNetwork.#count += 1)}`;
   readonly #hosts: Host[] = [];
 
-  /** `mac`: of the machine that is looked for in the rack; the conflict checks of an install see it behind all addresses there. */
+  /**
+   * `mac` is the MAC address of the machine under test. The address conflict checks of an install see it behind every
+   * address of the rack.
+   */
   static async open(mac: string): Promise<AttackNetwork> {
     const network = new AttackNetwork();
     try {
@@ -35,7 +38,7 @@ export class AttackNetwork {
     }
   }
 
-  /** The beginning of a command line that runs a program on a host; the kernel ends it should the test be killed. */
+  /** The command prefix that runs a program on a host. The kernel kills the program if the test is killed. */
   at(host: Host): readonly [string, ...string[]] {
     return ['setpriv', '--pdeathsig', 'KILL', 'ip', 'netns', 'exec', this.#nameOf(host)];
   }
@@ -60,7 +63,8 @@ export class AttackNetwork {
     await this.#ip('server', `address add ${attacked.server}/22 dev eth1`);
     await this.#ip('rack', 'address add 10.77.0.1/22 dev br0');
     await this.#ip('rack', `route add local ${attacked.machines} dev lo`);
-    // One kernel plays all addresses of the rack, and would share among them the one refusal a second by which the MTU is tried.
+    // One kernel serves all addresses of the rack. Without this they would share the limit of one ICMP error per
+    // second, and the MTU probe depends on those errors.
     const unlimited = 'echo 0 > /proc/sys/net/ipv4/icmp_ratemask';
     await runCommand('ip', ['netns', 'exec', this.#nameOf('rack'), 'sh', '-c', unlimited]);
     await this.#ip('stranger', 'address add 10.77.3.1/22 dev eth1');

@@ -26,8 +26,8 @@ const atRack = (visit: (site: Site) => Promise<void>) =>
     },
   );
 
-describe('behind a plan that was shown', () => {
-  it.concurrent('nobody changes what a machine gets: the files count as they were read', () =>
+describe('changes after the plan was shown', () => {
+  it.concurrent('do not affect the machine config: files are used as they were read', () =>
     atRack(async (site) => {
       const killed = await site.up(undefined, {
         onEvent: (event, _, kill) => {
@@ -43,7 +43,7 @@ describe('behind a plan that was shown', () => {
       const config = site.rack.machine('cp-1').disks[0]?.install?.config;
       expect(config).toContain('example.com/seen: by-you');
       expect(config).not.toContain('127.71.0.99');
-      // What has changed is asked about, and not brought to half of the machines.
+      // A later change needs a new approval, so that it does not reach only some of the machines.
       expectExit(await site.up(['--yes']), 3, 'installer/settings-changed');
 
       await writeFile(join(site.folder, 'patch.yaml'), patchWith('by-you'));
@@ -57,7 +57,7 @@ describe('behind a plan that was shown', () => {
       expectExit(await site.up(['--yes']), 4, 'kube/not-a-manifest');
     }));
 
-  it.concurrent('a disk is not written that takes the name of another one after our last look: the machine itself is told its serial', () =>
+  it.concurrent('do not redirect the install to a disk that takes over the device name: the config selects by serial', () =>
     atRack(async (site) => {
       const run = await site.up(undefined, {
         onEvent: ({ type }) => {

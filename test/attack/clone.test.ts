@@ -10,8 +10,8 @@ let number = 60;
 const size = { controlPlanes: 1, workers: 0 };
 
 /**
- * A rack of one control plane, and somebody who repeats what it tells anybody: its MAC address, its UUID and its disks. Only
- * those who are `on` have power in the beginning.
+ * A rack with one control plane and an impostor that copies its public identifiers: MAC address, UUID and disks. Only
+ * the machines in `on` are powered on at the start.
  */
 const besideClone = (
   { on, isTrusted }: { on: readonly ('cp-1' | 'clone')[]; isTrusted: boolean },
@@ -43,13 +43,13 @@ const yes = ['--yes', '--confirm', 'demo', '--wait', '3'];
 const shownIn = ({ events }: SiteRun) =>
   events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.machines : []))[0];
 
-describe('somebody who repeats what a control plane tells anybody', () => {
-  it.concurrent('gets no keys beside the machine, also on a network that is trusted and in a later run, and both are shown', () =>
+describe('an impostor that copies the identifiers of a control plane', () => {
+  it.concurrent('gets no secrets while both answer, even on a trusted network or in a later run, and both are reported', () =>
     besideClone({ on: ['cp-1', 'clone'], isTrusted: true }, async (site) => {
-      // Whoever of the two is up first is alone for a moment: nobody says yes before both answer.
+      // The first one to boot is alone for a moment, so the plan is not approved until both answer.
       await site.run(['serve', 'rack.yaml'], {
         onEvent: (event, interrupt) => {
-          // The stranger of the rack is held, too, and long before.
+          // The rack's unknown machine is also held, much earlier.
           if (event.type === 'machine.held' && event.reason.startsWith('several machines')) interrupt();
         },
       });
@@ -60,7 +60,7 @@ describe('somebody who repeats what a control plane tells anybody', () => {
       expect([configsOf(site, 'cp-1'), configsOf(site, 'clone')]).toEqual([0, 0]);
     }));
 
-  it.concurrent('gets no keys before the machine is there', () =>
+  it.concurrent('gets no secrets before the real machine is up', () =>
     besideClone({ on: ['clone'], isTrusted: false }, async (site) => {
       const run = await site.up(yes);
       expectExit(run, 3, 'installer/not-compared');
@@ -70,7 +70,7 @@ describe('somebody who repeats what a control plane tells anybody', () => {
       expect(configsOf(site, 'clone')).toBe(0);
     }));
 
-  it.concurrent('gets no keys in the place of a machine that was approved, when the run is resumed', () =>
+  it.concurrent('gets no secrets by replacing an approved machine before the run is resumed', () =>
     besideClone({ on: ['cp-1'], isTrusted: false }, async (site) => {
       const planned = await site.run(['plan', 'install', 'rack.yaml', '--out', 'plan', '--output', 'json']);
       const compared = ['--fingerprint', `cp-1=${shownIn(planned)?.fingerprint}`];

@@ -13,7 +13,7 @@ import { serveBoots } from '../../pxe/serving/serve-boots.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
 
 const machine = { chaddr: Uint8Array.of(0x52, 0x54, 0, 0, 0, 1), address: '10.0.0.9' };
-/** Of the rack file too, with a config of its own. */
+/** A second machine in the rack file, with its own config. */
 const other = { chaddr: Uint8Array.of(0x52, 0x54, 0, 0, 0, 2), address: '10.0.0.66' };
 type Asker = typeof machine;
 
@@ -21,7 +21,7 @@ let clock: FakeClock;
 let network: FakeNetwork;
 let events: Event[];
 
-/** iPXE asks for its script, and everybody tells the address that he takes. */
+/** iPXE requests its script, and every client announces the address that it takes. */
 const send = (packet: Uint8Array, { chaddr }: Pick<Asker, 'chaddr'>, options = {}) =>
   network.deliver(
     encodeDhcp({ ...withOptions(packetOf(packet), options), chaddr }),
@@ -31,7 +31,7 @@ const send = (packet: Uint8Array, { chaddr }: Pick<Asker, 'chaddr'>, options = {
 const takes = (address: string, { chaddr }: Pick<Asker, 'chaddr'>) =>
   send(ovmfPxeRequest, { chaddr }, { 50: bytesOfIpv4(address), 60: undefined });
 
-/** The path of the config in the script that is given to who asks from there. */
+/** The config path in the script that is served to a client at this address. */
 async function pathFor(from: string): Promise<string> {
   const { body } = await network.request('GET', '/talos-amd64.ipxe', from);
   const script = Buffer.concat(await Array.fromAsync(body as AsyncIterable<Uint8Array>)).toString();
@@ -65,8 +65,8 @@ beforeEach(async () => {
 
 const own = `of ${'52:54:00:00:00:01' as MacAddress}`;
 
-describe('the config that a machine starts with', () => {
-  it('is not guessed, and no guess uses it up', async () => {
+describe('the URL of the boot config', () => {
+  it('cannot be guessed, and is not used up by a guess', async () => {
     const path = await pathFor(machine.address);
     const secret = path.slice('/config/'.length);
     const guesses = [
@@ -78,7 +78,7 @@ describe('the config that a machine starts with', () => {
     expect(await fetchConfig(path)).toBe(own);
   });
 
-  it('is given to nobody else who has read its address, before, while and after the machine fetches it', async () => {
+  it('is refused to other clients before, during and after the machine\'s download', async () => {
     const path = await pathFor(machine.address);
     expect(await fetchConfig(path, other.address)).toBe('404');
     const fetching = await network.request('GET', path, machine.address);
@@ -90,24 +90,24 @@ describe('the config that a machine starts with', () => {
     expect(JSON.stringify(events)).not.toContain(path.slice('/config/'.length));
   });
 
-  it('is that of the machine which has the address, and of no other one', async () => {
+  it('serves only the config of the machine that has the client address', async () => {
     const [path, its] = [await pathFor(machine.address), await pathFor(other.address)];
     expect([await fetchConfig(its), await fetchConfig(path, other.address)]).toEqual(['404', '404']);
     expect([await fetchConfig(path), await fetchConfig(its, other.address)]).toEqual([own, 'of 52:54:00:00:00:02']);
   });
 
-  it('is there for the machine, although somebody asked for a script in its name from another address', async () => {
+  it('still works after another address requested a script in the machine\'s name', async () => {
     const path = await pathFor(machine.address);
     takes('10.0.0.77', machine);
     const stolen = await pathFor('10.0.0.77');
     expect(stolen).not.toBe('none');
-    // Talos asks for its address before it fetches anything.
+    // Talos requests its address before it fetches anything.
     takes(machine.address, machine);
     expect(await fetchConfig(stolen, '10.0.0.77')).toBe('404');
     expect(await fetchConfig(path)).toBe(own);
   });
 
-  it('is gone after half an hour', async () => {
+  it('expires after half an hour', async () => {
     const path = await pathFor(machine.address);
     await clock.advance(minutes(31));
     expect(await fetchConfig(path)).toBe('404');

@@ -4,10 +4,10 @@ import { RunningProgram } from '../firmware/running-program.ts';
 import { AttackNetwork } from './attack-network.ts';
 import type { InstallReport } from './install-program.ts';
 
-/** On a computer that does much else; on one that does not, an install takes half a minute at most. */
+/** Allows for a busy computer. On an idle one, an install takes at most half a minute. */
 const patienceMillis = 280_000;
 
-/** A machine boots and is installed, while somebody else on its network does what he likes. */
+/** Boots and installs a machine while an attacker floods its network. */
 async function install(attack?: string): Promise<InstallReport> {
   const network = await AttackNetwork.open(demoMachines[0]?.mac ?? '');
   const running: RunningProgram[] = [];
@@ -41,17 +41,17 @@ describe('a machine boots and is installed', () => {
   });
 
   it.each([
-    ['dhcp', 'somebody asks in its name, and for machines and by relays that nobody has'],
-    ['leases', 'somebody takes every address of our pool, and gives away the one of the machine in its name'],
-    ['downloads', 'thousands of downloads are begun and not read'],
-    ['talos', 'others answer as machines in maintenance mode with what takes longest to read'],
-  ])('in the face of %s: %s', async (attack) => {
+    ['dhcp', 'forged requests in its name, for unknown machines and through unknown relays'],
+    ['leases', 'the DHCP pool is exhausted and its lease is released in its name'],
+    ['downloads', 'thousands of downloads are started and never read'],
+    ['talos', 'fake machines in maintenance mode send responses that are slow to parse'],
+  ])('during a flood of %s: %s', async (attack) => {
     const beside = await install(attack);
     expect(beside.exitCode, beside.about).toBe(0);
     const times = (key: 'spanMillis' | 'lagMillis' | 'memoryMebibytes') => beside[key] / quiet[key];
     const ratios = { span: times('spanMillis'), lag: times('lagMillis'), memory: times('memoryMebibytes') };
-    // A defence that is gone shows as a hundred times as much, or as no install at all.
+    // A missing defence shows as a hundredfold increase, or as a failed install.
     const isBounded = ratios.span < 8 && ratios.lag < 20 && ratios.memory < 2;
-    expect(isBounded, `times a quiet install: ${JSON.stringify(ratios)}`).toBe(true);
+    expect(isBounded, `ratios to an undisturbed install: ${JSON.stringify(ratios)}`).toBe(true);
   });
 });

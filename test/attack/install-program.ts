@@ -1,6 +1,6 @@
 /**
- * Beside the rack, in its network namespace, as `install-program proxy|full LAUNCHER…`: a simulated machine boots and is installed;
- * prints how that went. `full`: nobody else gives addresses.
+ * The output of `install-program proxy|full LAUNCHER…`, which runs in the rack's network namespace and boots and
+ * installs one simulated machine. With `full` there is no other DHCP server.
  */
 import { resolve } from 'node:path';
 import { demoMachines } from '../../simulator/demo-rack.ts';
@@ -13,7 +13,7 @@ import { type ProcessReport, reportName } from './process-report.ts';
 export interface InstallReport extends ProcessReport {
   readonly exitCode: number | null;
   readonly spanMillis: number;
-  /** How it ended, in words. */
+  /** A description of how the run ended. */
   readonly about: string;
 }
 
@@ -51,7 +51,7 @@ const site = await startSite({
 let report: InstallReport;
 try {
   const begun = performance.now();
-  // Every address of the rack's range answers, also the one that nobody has yet.
+  // Every address in the rack's range answers, including the unassigned VIP.
   const run = await site.up(['--yes', '--confirm', 'demo', '--override', 'vip=the rack is simulated']);
   const spanMillis = performance.now() - begun;
   const measured = JSON.parse((await site.file(reportName)).text) as ProcessReport;
@@ -59,5 +59,5 @@ try {
 } finally {
   await site.close();
 }
-// Who reads it ends this program, and then nobody would take the site's folder away.
+// Printed last: the reader kills this program, which would otherwise leave the temporary folder behind.
 console.log(JSON.stringify(report));

@@ -15,8 +15,8 @@ const atRack = (size: { controlPlanes: number; workers: number }, visit: (site: 
 };
 const yes = ['--yes', '--confirm', 'demo'];
 
-describe('two operators', () => {
-  it.concurrent('install no machine twice: the second reads who is at work, or that the machines are taken', () =>
+describe('two concurrent operators', () => {
+  it.concurrent('install no machine twice: the second is told who holds the lock, or that the machines are taken', () =>
     atRack({ controlPlanes: 1, workers: 1 }, async (site) => {
       const second = await secondComputer(site);
       const others: Promise<SiteRun>[] = [];
@@ -39,7 +39,7 @@ describe('two operators', () => {
       expect(['cp-1', 'node-1'].map((name) => wipesOf(site, name))).toEqual([1, 1]);
     }));
 
-  it.concurrent('with the keys of one cluster take no two machines down at once, from whatever computer', () =>
+  it.concurrent('of one cluster never take two machines down at once, even from different computers', () =>
     atRack({ controlPlanes: 1, workers: 2 }, async (site) => {
       await site.changeFile((text) => text.replace('v1.13.9', 'v1.13.8'));
       expectExit(await site.up(yes), 0);
@@ -56,7 +56,7 @@ describe('two operators', () => {
         site.run(['upgrade', ...second, '--yes', '--machine', 'node-2']),
       ]);
       expect(runs.map(({ exitCode }) => exitCode).toSorted()).toEqual([0, 5]);
-      // The claim of the run that was killed is nobody's at once, and one of the two has it.
+      // The lock of the killed run is free immediately, and exactly one of the two acquires it.
       const words = runs.flatMap(({ events }) =>
         events.flatMap((one) => (one.type === 'plan.doubted' ? [one.reason] : [])),
       );

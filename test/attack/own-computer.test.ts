@@ -17,9 +17,9 @@ const atRack = (visit: (site: Site) => Promise<void>) =>
 const year = 365 * 24;
 
 describe("on the operator's computer", () => {
-  it('keys that are made while the clock leaps write no machine, and every later run says so at once', () =>
+  it('secrets generated during a clock jump are applied to no machine, and every later run fails early', () =>
     atRack(async (site) => {
-      // The fourth record says that they are begun, and the fifth that they are there.
+      // The fourth record starts the step that generates them, and the fifth confirms it.
       const leaps = [
         { after: 4, hours: 2 * year },
         { after: 5, hours: -2 * year },
@@ -29,7 +29,7 @@ describe("on the operator's computer", () => {
       expect(allWipes(site)).toBe(0);
     }));
 
-  it('files have the same rights whatever the umask, and a link leads into no folder where all may write', () =>
+  it('file modes do not depend on the umask, and a symlink into a world-writable folder is refused', () =>
     atRack(async (site) => {
       const state = join(site.folder, '.local/state/rackwright/demo');
       const rightsWith = async (umask: number) => {
@@ -49,7 +49,7 @@ describe("on the operator's computer", () => {
         const rights = await Promise.all(own.map(async (path) => [path, (await stat(path)).mode & 0o777] as const));
         await rm(state, { recursive: true });
         await rm(join(site.folder, '.config'), { recursive: true });
-        // Names of locks and numbers of writers differ from run to run.
+        // Lock names and writer numbers differ from run to run.
         return rights.filter(([path]) => !/(writer|fence)-/.test(path)).toSorted();
       };
       const open = await rightsWith(0);
@@ -65,7 +65,7 @@ describe("on the operator's computer", () => {
       expect(await readdir(foreign)).toEqual([]);
     }));
 
-  it('a journal that is not what it was starts nothing, and the sentence says what was found', () =>
+  it('a tampered journal starts nothing, and the fault says what was found', () =>
     atRack(async (site) => {
       const state = join(site.folder, '.local/state/rackwright/demo');
       const journal = join(state, 'journal.jsonl');

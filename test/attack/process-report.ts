@@ -1,6 +1,6 @@
-/** How the attacked command fared: written by itself, at its end, into this file beside the rack file. */
+/** The resource use of the command under attack. The command writes it on exit, next to the rack file. */
 export interface ProcessReport {
-  /** Of a hundred looks at the event loop, the one that waited longer than all but one. */
+  /** The 99th percentile of the event loop delay. */
   readonly lagMillis: number;
   readonly memoryMebibytes: number;
   readonly cpuSeconds: number;

@@ -10,7 +10,7 @@ import { trueRandom } from '../../talos/testing/true-random.ts';
 import { visitSite } from '../sim/site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
-/** What an operator has put into the patches of the rack file. */
+/** Secrets that an operator has put into the patches of the rack file. */
 const own = {
   inFile: 'hunter2-in-a-file-7f3a',
   inManifest: 'hunter2-in-a-manifest-91c4',
@@ -35,11 +35,11 @@ patches:
 
 const plain = { isPlain: true } as const;
 
-/** Where keys are meant to be, each for its owner alone. */
+/** The files that are meant to hold secrets. Each is readable only by its owner. */
 const meant = /^(rack\.yaml|patch\.yaml|demo\.(kube|talos)config|\.config\/rackwright\/age\.key)$/;
 
-describe('a whole install', () => {
-  it('shows and keeps no key, token or password anywhere but in the files that are for them, and lets nobody else read its files', () =>
+describe('a complete install', () => {
+  it('leaks no key, token or password to output or other files, and keeps its files private', () =>
     visitSite(
       209,
       {
@@ -48,7 +48,7 @@ describe('a whole install', () => {
       },
       async (site) => {
         await writeFile(join(site.folder, 'patch.yaml'), patch);
-        // What this process does not mask, the command that it starts does not mask either.
+        // Anything that this process does not mask is not masked by the command that it starts either.
         process.umask(0);
         const runs = [
           await site.run(['plan', 'install', 'rack.yaml', '--out', 'plan.json']),
@@ -57,7 +57,7 @@ describe('a whole install', () => {
           await site.run(['status', 'rack.yaml'], plain),
         ];
         expect(runs.map(({ exitCode }) => exitCode).slice(0, 3)).toEqual([2, 0, 0]);
-        // Whoever makes a mistake is told where it is, and not what he has written there.
+        // A validation error gives the position, and not the value.
         await writeFile(join(site.folder, 'patch.yaml'), patch.replace('op:', 'opp:'));
         runs.push(await site.run(['up', 'rack.yaml', '--yes']));
         await writeFile(join(site.folder, 'patch.yaml'), patch.replace('content:', 'content: :'));

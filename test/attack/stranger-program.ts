@@ -1,4 +1,4 @@
-/** Somebody on the segment, as `stranger-program dhcp|leases|downloads|talos`, until he is ended. */
+/** The attacker on the segment. Runs as `stranger-program dhcp|leases|downloads|talos` until it is killed. */
 import { createSocket } from 'node:dgram';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -23,7 +23,7 @@ const ownAddress = (number: number) => `10.77.3.${1 + (number % 250)}`;
 const hex = (text = '') => Buffer.from(text.replaceAll(/[:-]/g, ''), 'hex');
 const invented = (number: number) => Uint8Array.of(2, 0, 0, number >> 16, number >> 8, number);
 
-/** Five hundred DHCP messages a second. */
+/** Sends 500 DHCP messages per second. */
 async function sendDhcp(forged: (number: number) => DhcpPacket): Promise<never> {
   const socket = createSocket('udp4');
   for (let number = 0; ; number += 1) {
@@ -32,7 +32,7 @@ async function sendDhcp(forged: (number: number) => DhcpPacket): Promise<never> 
   }
 }
 
-/** Takes and keeps every address of the pool, and gives back or declines the one of the machine in its name. */
+/** Leases every address of the pool, and releases or declines the machine's address in its name. */
 function takeLeases(): Promise<never> {
   const plain = withOptions(packetOf(ovmfPxeRequest), { 54: bytesOfIpv4(server), 60: undefined, 93: undefined });
   const [victim] = demoMachines;
@@ -48,7 +48,7 @@ function takeLeases(): Promise<never> {
   });
 }
 
-/** As firmware sends it: the first three groups with their last byte first. */
+/** Encodes a UUID as firmware does: the first three groups are little-endian. */
 const wireUuid = (bytes: Uint8Array | readonly number[]) => {
   const [time, middle, version, rest] = [
     [0, 4],
@@ -59,7 +59,7 @@ const wireUuid = (bytes: Uint8Array | readonly number[]) => {
   return [time, middle, version].flatMap((group = []) => group.toReversed()).concat(rest ?? []);
 };
 
-/** Most of it in the name of the machine, the rest of machines and by relays that nobody has. */
+/** Sends requests mostly in the machine's name, and otherwise for unknown machines and through unknown relays. */
 function floodDhcp(): Promise<never> {
   const [victim] = demoMachines;
   const [discover, request] = [packetOf(ovmfHttpDiscover), packetOf(ovmfPxeRequest)];
@@ -87,7 +87,10 @@ function floodDhcp(): Promise<never> {
   });
 }
 
-/** A thousand HTTP downloads of which nothing is read, and TFTP from 250 addresses that acknowledge nothing: begun anew when they are ended. */
+/**
+ * Holds 1,000 unread HTTP downloads, and unacknowledged TFTP transfers from 250 addresses. Restarts those that are
+ * closed.
+ */
 async function holdDownloads(): Promise<never> {
   const request = Buffer.from('\0\x01talos-amd64.efi\0octet\0blksize\x001468\0');
   const sockets = Array.from({ length: 250 }, (_, number) => {
@@ -111,7 +114,7 @@ async function holdDownloads(): Promise<never> {
   }
 }
 
-/** Machines in maintenance mode, wherever somebody looks for one, that say what takes longest to read, and do not end. */
+/** Serves fake machines in maintenance mode that send endless responses which are slow to parse. */
 async function babbleAsTalos(): Promise<void> {
   const authority = await createAuthority(
     { kind: 'ed25519', organization: 'talos' },

@@ -1,4 +1,4 @@
-/** Loaded into the attacked command before anything else: says at its end how it fared. */
+/** Preloaded into the command under attack. Writes a `ProcessReport` on exit. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { type ProcessReport, reportName } from './process-report.ts';
@@ -8,7 +8,7 @@ delay.enable();
 process.once('exit', () => {
   const report: ProcessReport = {
     lagMillis: delay.percentile(99) / 1e6,
-    // Not maxRSS, which begins with that of the process that started this one.
+    // Not maxRSS, which starts at the value of the parent process.
     memoryMebibytes: Number(/VmHWM:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))?.[1]) / 1024,
     cpuSeconds: (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   };

@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 
-/** What is known of a chart or manifest: taken from its project, and rendered with our values. */
+/** Facts about an upstream chart or manifest, rendered with our values. */
 export interface ChartFacts {
   readonly version: string;
   readonly images: readonly string[];
-  /** Its definitions, workloads, certificates and namespaces. */
+  /** Its CRDs, workloads, certificates and namespaces. */
   readonly objects: readonly { readonly kind: string; readonly name: string }[];
-  /** Some of its pods are more than the Pod Security level `baseline` lets in. */
+  /** Some of its pods exceed the `baseline` Pod Security level. */
   readonly needsPrivileged: boolean;
-  /** Whether a path is one of its values, or lies in one that takes anything. */
+  /** Whether a path is one of its values, or lies inside a free-form value. */
   readonly hasValue: (path: readonly string[]) => boolean;
 }
 
-/** The facts in `test/catalog/charts`, by component. */
+/** Reads the facts of a component from `test/catalog/charts`. */
 export function chartFacts(component: string): ChartFacts {
   const text = readFileSync(new URL(`charts/${component}.txt`, import.meta.url), 'utf8');
   const lines = text.split('\n').map((line) => line.split(' '));

@@ -11,7 +11,7 @@ interface Definition {
   };
 }
 
-/** CustomResourceDefinitions as their projects publish them, without descriptions. */
+/** Upstream CustomResourceDefinitions, without descriptions. */
 const folder = new URL('definitions/', import.meta.url);
 
 const schemas = new Map<string, () => z.ZodType>();
@@ -26,7 +26,7 @@ for (const name of readdirSync(folder)) {
   }
 }
 
-/** The API drops a field that is not in the schema without a word; here it is an error. */
+/** Makes unknown fields an error. The API server prunes them silently. */
 function closed(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(closed);
   if (typeof schema !== 'object' || schema === null) return schema;
@@ -35,7 +35,8 @@ function closed(schema: unknown): unknown {
       .filter(([key]) => !key.startsWith('x-'))
       .map(([key, value]) => [key, closed(value)]),
   );
-  // One of several things that may be said of an object, not all that it can have; zod takes it for one only with its type.
+  // A branch that constrains an object without listing all of its fields. zod treats it as an object only if it has a
+  // type.
   const { required, type, properties } = inner;
   if (Array.isArray(required) && type === undefined) {
     const named = Object.fromEntries(required.map((name: string) => [name, {}]));
@@ -45,11 +46,11 @@ function closed(schema: unknown): unknown {
   return 'properties' in inner && !isOpen ? { ...inner, additionalProperties: false } : inner;
 }
 
-/** What the definition of its kind refuses of an object; `undefined` when there is no definition of that kind. */
+/** Validates an object against its CRD. Returns `undefined` if there is no CRD for its kind. */
 export function problemsOf(object: KubeObject): readonly string[] | undefined {
   const schema = schemas.get(`${object.apiVersion} ${object.kind}`)?.();
   if (schema === undefined) return undefined;
-  // The API server knows by itself what metadata are.
+  // The API server validates metadata itself.
   const result = schema.safeParse({ ...object, metadata: {} });
   return result.success ? [] : result.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`);
 }

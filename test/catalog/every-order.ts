@@ -8,12 +8,12 @@ import { offeredCharts, serviceKinds } from '../../cluster/services/service-kind
 import { orderTenant } from '../../cluster/tenants/order-tenant.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
-/** The longest that are allowed. */
+/** The longest names that are allowed. */
 const outer = 'a'.repeat(11);
 const tenant = `${outer}-${'b'.repeat(12)}`;
 const name = `c${'-'.repeat(18)}d`;
 
-/** What has to be said of a kind. */
+/** The required values of each service kind. */
 export const said = new Map([
   [
     'vm',
@@ -27,7 +27,9 @@ export const said = new Map([
   ['balancer', new Map([['targets', '203.0.113.7:443,web:8443']])],
 ]);
 
-/** One tenant inside of another with a service of every kind, all under the longest names: the objects as Flux reads them. */
+/**
+ * The objects that Flux reads for a nested tenant with one service of every kind, all with the longest allowed names.
+ */
 export const everyOrder = (spec: RackSpec): readonly KubeObject[] => objectsIn(everyOrderFile(spec));
 
 export const objectsIn = (files: readonly TreeFile[]): readonly KubeObject[] =>
@@ -35,7 +37,7 @@ export const objectsIn = (files: readonly TreeFile[]): readonly KubeObject[] =>
     .filter(({ path }) => !path.endsWith('/kustomization.yaml'))
     .flatMap(({ text }) => parseAllDocuments(text).map((one) => one.toJS() as KubeObject));
 
-/** The objects in the templates of all charts, for their kinds: only Helm knows the rest. */
+/** The objects in the templates of all charts. Only their kinds are meaningful before Helm renders them. */
 export function everyTemplate(spec: RackSpec): readonly KubeObject[] {
   const facts = platformFacts(spec, catalog);
   return offeredCharts(facts).flatMap((chart) => chart.objects({ name, namespace: 'tenant-a', values: {}, facts }));

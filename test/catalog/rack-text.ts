@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 
-/** A rack file of one machine that can carry any platform, with these keys in place of its own. */
+/** A rack file with one machine that supports any platform. `keys` replace its top-level keys. */
 export const rackText = (keys: object): string =>
   stringify({
     apiVersion: 'rackwright.dev/v1alpha1',

@@ -1,7 +1,10 @@
 import { platformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { type RackSpec, rackShape } from '../../core/rack-spec/rack-spec.ts';
 
-/** A rack of so many machines, all of them control planes as far as that is odd, with this platform. */
+/**
+ * A rack spec with this platform and number of nodes. It has three control planes, or one if there are fewer than three
+ * nodes.
+ */
 export function rackWith(platform: object, nodes = 3): RackSpec {
   const machines = Array.from({ length: nodes }, (_, index) => ({
     name: `n-${index + 1}`,

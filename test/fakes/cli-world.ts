@@ -4,7 +4,7 @@ import { trueRandom } from '../../talos/testing/true-random.ts';
 import { MemoryFiles } from './memory-files.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
-/** A world for commands that work on files alone, and what they have said in it. What else they ask for is an error. */
+/** A fake `World` for commands that only use files. It captures their output; any other use is an error. */
 export class CliWorld implements World {
   readonly files = new MemoryFiles();
   readonly clock = new VirtualClock();
@@ -58,5 +58,5 @@ export class CliWorld implements World {
 }
 
 function absent(): never {
-  throw new Error('nobody was to ask for this');
+  throw new Error('unexpected call on CliWorld');
 }

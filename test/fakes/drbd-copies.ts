@@ -3,18 +3,19 @@ import type { Replica } from '../../cluster/index.ts';
 const cableOf = (one: string, other: string) => [one, other].toSorted().join();
 
 /**
- * The copies of one volume as DRBD keeps them without a quorum. Each end finds out by itself that a cable is cut, and calls its own disk
- * up to date all the while; a write waits for every peer that the writer believes in; two that have both written refuse each other.
+ * Models the replicas of one DRBD volume without quorum. Each end detects a broken link on its own, and reports its
+ * disk as UpToDate meanwhile. A write waits for every peer that the writer sees as connected. Two replicas that have
+ * both been written refuse to reconnect (split brain).
  */
 export class DrbdCopies {
-  /** Every write that was answered. */
+  /** Every acknowledged write. */
   readonly written: number[] = [];
   readonly #names: readonly string[];
   readonly #has: ReadonlyMap<string, Set<number>>;
   readonly #cut = new Set<string>();
-  /** By `FROM>TO`, where it is not `Connected`. */
+  /** Connection states by `FROM>TO`. The default is `Connected`. */
   readonly #words = new Map<string, string>();
-  /** Sources, by who is being filled. */
+  /** The sync source of each sync target. */
   readonly #filled = new Map<string, string>();
 
   constructor(names: readonly string[]) {
@@ -30,7 +31,7 @@ export class DrbdCopies {
     this.#cut.add(cableOf(one, other));
   }
 
-  /** One end finds out. */
+  /** One end detects the broken link. */
   notice(from: string, to: string): void {
     if (this.#cut.has(cableOf(from, to))) this.#words.set(`${from}>${to}`, 'Connecting');
   }
@@ -61,7 +62,7 @@ export class DrbdCopies {
     this.#filled.delete(name);
   }
 
-  /** What a node says of its copy now. */
+  /** The replica as its node currently reports it. */
   replicaOn(node: string): Replica {
     const words = (word: (to: string) => string) => Object.fromEntries(this.#peersOf(node).map((to) => [to, word(to)]));
     const diskState = this.#filled.has(node) ? 'Inconsistent' : 'UpToDate';

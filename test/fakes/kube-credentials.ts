@@ -5,11 +5,11 @@ import { type CertificateAndKey, createAuthority, createLeaf } from '../../talos
 export interface KubeCredentials {
   readonly authority: CertificateAndKey;
   readonly server: CertificateAndKey;
-  /** A kubeconfig for the server at 127.0.0.1; of the group `system:masters` unless said otherwise. */
+  /** A kubeconfig for the server at 127.0.0.1. The group defaults to `system:masters`. */
   kubeconfig(port: number, organization?: string): Promise<string>;
 }
 
-/** A cluster's own certificate authority with a server certificate for loopback. */
+/** Creates a cluster CA and a server certificate for loopback. */
 export async function createKubeCredentials(): Promise<KubeCredentials> {
   const ports = { clock: nodeClock, random: nodeRandom };
   const authority = await createAuthority({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports);

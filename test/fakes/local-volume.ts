@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../cluster/index.ts';
 
-/** The volume of the claim `shop/CLAIM`, as Kubernetes has one that only this node reaches. */
+/** A PersistentVolume that is bound to the PVC `shop/CLAIM` and accessible only from this node. */
 export const localVolume = (claim: string, node: string, driver = 'local.csi.openebs.io'): KubeObject => ({
   ...{ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: `pvc-${claim}` } },
   spec: {

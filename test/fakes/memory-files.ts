@@ -1,6 +1,6 @@
 import type { AppendableFile, Files, ReadableFile } from '../../core/ports.ts';
 
-/** Files in memory, with the promises of the port. */
+/** An in-memory implementation of the `Files` port. */
 export class MemoryFiles implements Files {
   readonly contents = new Map<string, { bytes: Uint8Array; mode: number }>();
 

@@ -3,7 +3,7 @@ import type { KubeClient } from '../../cluster/index.ts';
 import { linstorExchange } from '../../simulator/recordings/linstor-exchange.ts';
 import { linstorAnswer } from '../recorded/recorded-storage.ts';
 
-/** What a real LINSTOR said of a disk of n1, and to who wanted a pool of it. */
+/** Recorded LINSTOR responses for each state of a disk of n1: to listing it, and to creating a pool on it. */
 const disks = {
   free: { listed: 'physical-storage-free', created: 'physical-create-n1' },
   pool: { listed: 'physical-storage-old-lvm', created: 'physical-create-again' },
@@ -11,11 +11,11 @@ const disks = {
   ext4: { listed: 'physical-storage-ext4', created: 'physical-create-on-ext4' },
 } as const;
 
-/** A cluster whose LINSTOR answers for its node n1 as a real one did, and takes only what that one was sent. */
+/** A cluster whose LINSTOR replays recorded responses for node n1, and accepts only the recorded requests. */
 export class RecordedLinstor {
   disk: keyof typeof disks;
   nodes = 'nodes-online';
-  /** How often it was asked for a pool. */
+  /** The number of requests to create a pool. */
   orders = 0;
 
   constructor(disk: keyof typeof disks = 'free') {
@@ -28,14 +28,14 @@ export class RecordedLinstor {
       if (path === '/v1/nodes') return linstorAnswer(this.nodes);
       if (path === '/v1/physical-storage/n1') return linstorAnswer(disks[this.disk].listed);
       if (path === '/v1/view/resources') return [];
-      if (path !== '/v1/view/storage-pools') throw new Error(`nobody has recorded ${path}`);
+      if (path !== '/v1/view/storage-pools') throw new Error(`no recording of ${path}`);
       const pools = linstorAnswer('view-storage-pools') as { node_name: string; storage_pool_name: string }[];
       return pools.filter((pool) => pool.node_name !== 'n1' || this.disk === 'pool');
     },
     sendToService: async ({ path }: { path: string }, { body }: { body: object }) => {
       const { request, status = 200, answer } = linstorExchange(disks[this.disk].created);
       if (path !== '/v1/physical-storage/n1' || !isDeepStrictEqual(body, request))
-        throw new Error(`nobody has recorded ${path} with ${JSON.stringify(body)}`);
+        throw new Error(`no recording of ${path} with ${JSON.stringify(body)}`);
       this.orders++;
       if (status < 300) this.disk = 'pool';
       return { isAccepted: status < 300, answer };

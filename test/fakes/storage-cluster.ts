@@ -3,7 +3,10 @@ import { carryOut } from '../../node-agent/carry-out.ts';
 import type { NodeWorld } from '../../node-agent/node-world.ts';
 import type { SimLinstor } from '../../simulator/linstor/sim-linstor.ts';
 
-/** A Kubernetes of these objects whose pods end at once: the node agent runs in the world of its node, and a reader reads what was written. */
+/**
+ * A fake Kubernetes with these objects, whose pods complete immediately. The node agent runs against its node's fake
+ * disks, and a reader pod returns what was written.
+ */
 export function storageCluster(
   objects: KubeObject[],
   linstor: SimLinstor,

@@ -19,7 +19,10 @@ import { MemoryFiles } from './memory-files.ts';
 import { storageCluster } from './storage-cluster.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
-/** An empty disk of 1 TB at `/dev/NAME`, whose serial is its name, and whose model is the first letter of that. `a1` and `a1new` go into the slot `bay-a1`. */
+/**
+ * An empty 1 TB disk at `/dev/NAME`. Its serial is its name, and its model is the first letter of the name. `a1` and
+ * `a1new` share the slot `bay-a1`.
+ */
 export const emptyDisk = (name: string, sizeBytes = 10n ** 12n): SimDisk =>
   new SimDisk({
     name,
@@ -33,14 +36,14 @@ export const emptyDisk = (name: string, sizeBytes = 10n ** 12n): SimDisk =>
   });
 
 interface Wish {
-  /** `storage` of the one class, and of the rack. */
+  /** `pools` is the `storage` key of the only class, and `storage` is that of the rack. */
   readonly pools: readonly object[];
   readonly storage?: { readonly driver?: string; readonly network?: string; readonly replicas?: number };
   readonly nodes?: number;
   readonly disks?: readonly string[];
 }
 
-/** Installed machines n1, n2 … in this process and in virtual time, for the jobs of `rackwright storage`. */
+/** Installed in-process machines n1, n2 … with virtual time, for testing the jobs of `rackwright storage`. */
 export class StorageRack {
   readonly linstor: SimLinstor;
   readonly client: KubeClient;
@@ -75,12 +78,14 @@ export class StorageRack {
     return this.#machines.find(({ name }) => name === node)?.disks ?? [];
   }
 
-  /** The operator writes another rack file. */
+  /** Simulates an edit of the rack file. */
   rewrite(wish: Wish): void {
     this.spec = specOf(wish);
   }
 
-  /** With `--yes`. Gives `done`, `shown` when there was nothing to do, or code and title of its fault. */
+  /**
+   * Runs a job with `--yes`. Returns `done`, `shown` if there was nothing to do, or the code and title of its fault.
+   */
   async run(job: (options: StorageApplyOptions) => RackJob, ...confirm: string[]): Promise<string> {
     const { clock, spec } = this;
     const journal = await Journal.open('/journal', { files: this.#files, clock });

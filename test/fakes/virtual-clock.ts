@@ -1,7 +1,7 @@
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, millis } from '../../core/values/millis.ts';
 
-/** Time that passes only while everybody sleeps: the next sleeper wakes at once, and the clock jumps to its hour. */
+/** A clock that advances only while all tasks sleep: it jumps to the earliest wake-up time and wakes that sleeper. */
 export class VirtualClock implements Clock {
   #now = 0;
   readonly #sleepers: { readonly until: number; wake(): void }[] = [];

@@ -8,23 +8,23 @@ const run = promisify(execFile);
 const cache = resolve('test/peers/.cache');
 
 export interface GoBuild {
-  /** Which of the module files, one for each release of the peer; go.mod when left out. */
+  /** The module file to use; there is one per release of the peer. Defaults to go.mod. */
   readonly modfile?: string;
   readonly tags?: string;
-  /** Import path of a program of another module that the module file names as a tool; the directory's own when left out. */
+  /** The import path of a program that the module file lists as a tool. Defaults to the directory's own program. */
   readonly program?: string;
 }
 
 /**
- * The path of the Go program in test/peers/<directory>, built when its source changed since the last time. Needs Go;
- * the first build fetches modules through Go's own proxy and may take minutes, later ones work without a network. It
- * leaves the machine to others meanwhile.
+ * Returns the path of the Go program in test/peers/<directory>, and builds it at low priority if its source has
+ * changed. Needs Go. The first build fetches modules through the Go proxy and can take minutes; later builds work
+ * offline.
  */
 export async function buildGo(directory: string, build: GoBuild = {}): Promise<string> {
   const { modfile = 'go.mod', tags = '', program = '.' } = build;
   const source = resolve('test/peers', directory);
   const hash = createHash('sha256').update(modfile).update(tags).update(program);
-  // Of another module's program nothing here counts but the versions.
+  // A program from another module depends only on the module file and its checksums.
   const isSource = program === '.' ? /\.(go|mod|sum)$/ : new RegExp(`^${basename(modfile, '.mod')}\\.(mod|sum)$`);
   const names = (await readdir(source)).filter((name) => isSource.test(name)).sort();
   for (const name of names) hash.update(name).update(await readFile(join(source, name)));
@@ -33,12 +33,13 @@ export async function buildGo(directory: string, build: GoBuild = {}): Promise<s
   if (await exists(binary)) return binary;
   await mkdir(cache, { recursive: true });
   const unfinished = `${binary}.${process.pid}`;
-  // The same for all, so that what two programs import is compiled once. Without inlining and what a debugger wants that takes half the time.
+  // All programs use the same flags, so shared imports are compiled once. Disabling inlining and debug info halves the
+  // build time.
   const quick = ['-trimpath', '-gcflags=all=-l -dwarf=false', '-ldflags=-s -w'];
   const flags = ['-mod=readonly', '-buildvcs=false', ...quick, `-modfile=${modfile}`, '-tags', tags];
   await run('nice', ['-n', '10', 'go', 'build', ...flags, '-o', unfinished, program], {
     cwd: source,
-    // A compiler is gone before collecting its garbage pays: a fifth of its time.
+    // The compiler exits before garbage collection pays off; a high GOGC saves a fifth of its time.
     env: { ...process.env, GOTOOLCHAIN: 'local', GOWORK: 'off', CGO_ENABLED: '0', GOGC: '400', GOMEMLIMIT: '3GiB' },
     maxBuffer: 16 * 2 ** 20,
   });

@@ -4,8 +4,8 @@ import { parseConfigText } from '../../talos/testing/parse-config-text.ts';
 type Tree = Readonly<Record<string, unknown>>;
 
 /**
- * Paths at which two machine configs do not mean the same. A path begins with the kind of the document, and its name
- * after a slash where it has one; the document without a kind is `main`.
+ * Returns the paths at which two machine configs differ. A path starts with the document kind, followed by `/NAME` for
+ * a named document. The document without a kind is `main`.
  */
 export const configDifferences = (one: string, other: string): string[] =>
   differences(documentsOf(one), documentsOf(other)).sort();

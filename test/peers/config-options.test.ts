@@ -7,7 +7,7 @@ import { trueRandom } from '../../talos/testing/true-random.ts';
 import { VirtualClock } from '../fakes/virtual-clock.ts';
 import { configOracle, type Oracle, oracleVersions } from './config-oracle.ts';
 
-/** Go judges certificates by the real time. */
+/** Go validates certificates against the real time. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 
 const disk = { name: exampleDisk.name, serial: exampleDisk.serial, wwid: exampleDisk.wwid, transport: 'nvme' };
@@ -42,7 +42,7 @@ const patches = {
   ],
   worker: [{ inline: 'machine: {kernel: {modules: [{name: drbd}]}}' }],
 };
-/** An argument of the API server, which has a document of its own since 1.14. */
+/** An API server argument. Since 1.14 the API server has its own document. */
 const argument = 'extraArgs: {audit-log-maxage: "30"}';
 const patchesFor = (contract: TalosContract) => ({
   ...patches,
@@ -69,7 +69,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
   const configOf = (role: 'controlplane' | 'worker', variation: Parameters<typeof exampleSpec>[0], bundle = secrets) =>
     renderMachineConfig({ ...exampleRequest(role, exampleSpec({ talos: release, ...variation })), secrets: bundle });
 
-  it.each(modes)('takes a %s bond with VLANs, mirrors, failure domains and patches as they are meant', async (mode) => {
+  it.each(modes)('accepts and correctly parses a %s bond with VLANs, mirrors, failure domains and patches', async (mode) => {
     for (const role of ['controlplane', 'worker'] as const) {
       const machine = {
         network: bonded(mode),
@@ -100,7 +100,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     }
   });
 
-  it('takes an address from DHCP, a schematic, subnets for kubelet and etcd, and an AES-CBC secret', async () => {
+  it('accepts DHCP, a schematic, kubelet and etcd subnets, and an AES-CBC secret', async () => {
     const { secretboxEncryptionSecret, ...rest } = secrets;
     const older: TalosSecrets = { ...rest, aescbcEncryptionSecret: secretboxEncryptionSecret! };
     const cluster = { kubeletSubnets: ['10.0.0.0/25'], etcdSubnets: ['10.0.0.0/26'] };

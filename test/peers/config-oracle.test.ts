@@ -28,7 +28,7 @@ import { acceptedDifferences } from './accepted-differences.ts';
 import { configDifferences } from './config-differences.ts';
 import { type ConfigVerdict, configOracle, type Oracle, type OracleDisk, oracleVersions } from './config-oracle.ts';
 
-/** Go judges certificates by the real time. */
+/** Go validates certificates against the real time. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 const ports = { clock, random: trueRandom };
 
@@ -36,8 +36,8 @@ const roles = ['controlplane', 'worker'] as const;
 const networks = [
   { named: 'a bare network', network: {} },
   { named: 'a gateway', network: { gateway: '10.0.0.1' } },
-  { named: 'name servers', network: { nameservers: ['10.0.0.2', '10.0.0.3'] } },
-  { named: 'time servers', network: { timeServers: ['10.0.0.4', 'ntp.example.org'] } },
+  { named: 'DNS servers', network: { nameservers: ['10.0.0.2', '10.0.0.3'] } },
+  { named: 'NTP servers', network: { timeServers: ['10.0.0.4', 'ntp.example.org'] } },
   { named: 'all of them', network: { gateway: '10.0.0.1', nameservers: ['10.0.0.2'], timeServers: ['10.0.0.4'] } },
 ];
 const matrix = roles.flatMap((role) =>
@@ -67,7 +67,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
   };
 
   it.each(roles)(
-    'takes the config of a %s in each phase of a rotation, which ends in that of the new keys',
+    'accepts a %s config in each rotation phase, and the last one equals that of the new secrets',
     async (role) => {
       for (const authority of ['osCa', 'kubernetesCa'] as const) {
         const rotation = { authority, from: secrets[authority], to: await createAuthorityOf(authority, ports) };
@@ -82,14 +82,14 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     },
   );
 
-  it('takes a config that has got other time servers, and nothing else', async () => {
+  it('accepts a config in which only the NTP servers were replaced', async () => {
     const configOf = (...timeServers: string[]) => renderMachineConfig(request('worker', { network: { timeServers } }));
     expect(await judge(withTimeServers(configOf(), ['b.lab'])!)).toMatchObject({ error: '', warnings: [] });
     expect(parseConfigText(withTimeServers(configOf('a.lab'), ['b.lab'])!)).toEqual(parseConfigText(configOf('b.lab')));
     expect(withTimeServers(configOf('b.lab'), ['b.lab'])).toBeUndefined();
   });
 
-  it.each(matrix)('takes the config of a $role with cni $cni and $named as it is meant', async (row) => {
+  it.each(matrix)('accepts and correctly parses a $role config with cni $cni and $named', async (row) => {
     const { role, cni, network } = row;
     const asked = request(role, { cluster: { cni }, network });
     const verdict = await judge(renderMachineConfig(asked));
@@ -109,7 +109,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       kubeletImage: 'ghcr.io/siderolabs/kubelet:v1.34.1',
       kubeletSubnets: subnets,
       machineSANs: [machine.address],
-      // Since 1.14 workers are not told.
+      // Since 1.14, worker configs omit this.
       cni: role === 'worker' && hasSince(contract, 'v1.14') ? '' : cni,
       podSubnets: ['10.244.0.0/16'],
       serviceSubnets: ['10.96.0.0/16'],
@@ -132,14 +132,14 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
             proxyEnabled: cni === 'flannel',
             runsWorkloads: true,
             etcdSubnets: ['10.0.0.0/24'],
-            // On all addresses, so that it is heard on the shared one.
+            // It listens on all addresses, so that it is reachable on the VIP.
             etcdListens: null,
             admissionPlugins: ['PodSecurity'],
           },
     );
   });
 
-  it('keeps workloads and load balancers off control planes when the rack file says so', async () => {
+  it('keeps workloads and load balancers off control planes if the rack file says so', async () => {
     const verdict = await judge(
       renderMachineConfig(request('controlplane', { cluster: { scheduleOnControlPlanes: false } })),
     );
@@ -152,7 +152,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     });
   });
 
-  it('would install on the approved disk and on none that is like it', async () => {
+  it('selects the approved install disk and no similar one', async () => {
     const like: readonly Disk[] = [
       { ...exampleDisk, name: 'same-serial', wwid: 'eui.other' },
       { ...exampleDisk, name: 'same-wwid', serial: 'other' },
@@ -167,7 +167,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     expect(verdict.understood).toHaveProperty('installDisks', [exampleDisk.name]);
   });
 
-  it('finds disks whose serial numbers look like something else in YAML or CEL', async () => {
+  it('selects disks whose serial numbers look like YAML or CEL syntax', async () => {
     for (const serial of [
       ...['0123', '0o17', '0b1', '1e5', 'off', '12:30', '0x1F', '1_000', 'null', '~', '=', '<<'],
       ...[' S1', 'S 1', '"', "'", '#1', '\t1', 'ü', '\u0085', 'S\u2028 1', 'S\u20291', '\ufffe', '\u0080', '\u007f'],
@@ -183,7 +183,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     }
   });
 
-  it('takes configs of its own and of older contracts, and none of newer ones', async () => {
+  it('accepts configs of its own and older contracts, and rejects newer ones', async () => {
     for (const other of talosContracts) {
       for (const role of roles) {
         const yaml = renderMachineConfig(request(role, { talos: `${other}.0` }));
@@ -194,7 +194,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     }
   });
 
-  it('differs from what Talos generates itself in nothing but what we mean to differ in', async () => {
+  it('generates the same config as Rackwright, except for the accepted differences', async () => {
     const spec = exampleSpec({
       talos: release,
       cluster: { cni: 'flannel', serviceSubnet: '10.96.0.0/12', scheduleOnControlPlanes: false },
@@ -214,8 +214,9 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     }
   });
 
-  it('reads any text and any tree as it was meant', async () => {
-    // Not what Talos itself writes wrongly: old line breaks, and blanks before lines. It reads ours in the test above.
+  it('parses any string and any nested value as written', async () => {
+    // Excludes what Talos itself encodes incorrectly: legacy line breaks and leading whitespace. The test above covers
+    // parsing them.
     const text = fc.string({ unit: 'binary' }).filter((any) => !/[\u0085\u2028\u2029]|^\s|\n\s/.test(any));
     const tricky = fc.stringMatching(/^[-+]?(0[xob]?)?[0-9_.:eE-]{1,8}$/);
     const leaf = fc.oneof(
@@ -248,18 +249,18 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     );
   });
 
-  it('refuses what is wrong, so that its consent means something', async () => {
+  it('rejects invalid configs, so that its acceptance is meaningful', async () => {
     const good = renderMachineConfig(request('worker'));
     const broken: [change: string, yaml: string, error: RegExp][] = [
       ['an unknown key', good.replace('  features:', '  feature: {}\n  features:'), /unknown keys/],
       ['no install disk', good.replace(/^( +)diskSelector:\n(\1 +.*\n)+/m, ''), /install/i],
-      ['a machine of no type', good.replace('type: worker', 'type: queen'), /queen/],
+      ['an unknown machine type', good.replace('type: worker', 'type: queen'), /queen/],
       ['no endpoint', good.replace(/^ *endpoint: .*\n/m, ''), /endpoint/],
-      ['a document twice', `${good}---\n${anyDocument}---\n${anyDocument}`, /duplicate/],
-      ["an authority's key on a worker", good.replace(/key: ""/, 'key: LS0tLS1CRUdJTg=='), /non-controlplane/],
+      ['a duplicate document', `${good}---\n${anyDocument}---\n${anyDocument}`, /duplicate/],
+      ['a CA key on a worker', good.replace(/key: ""/, 'key: LS0tLS1CRUdJTg=='), /non-controlplane/],
     ];
     if (hasSince(contract, 'v1.12')) {
-      broken.push(['a hostname beside an automatic one', good.replace('auto: "off"', 'auto: stable'), /hostname/i]);
+      broken.push(['a static and an automatic hostname', good.replace('auto: "off"', 'auto: stable'), /hostname/i]);
     }
     for (const [change, yaml, error] of broken) {
       expect(yaml, change).not.toBe(good);
@@ -267,7 +268,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     }
   });
 
-  it('reads our secrets, and signs with the authorities in them', async () => {
+  it('parses our secrets and signs with their CAs', async () => {
     const answer = await ask({ secrets: renderSecretsFile(secrets) });
     const authority = { isCA: true, hours: 87_600, keyUsage: 33, extKeyUsages: bothAuths, commonName: '' };
     const ecdsa = { ...authority, keyAlgorithm: 'ECDSA, EC PRIVATE KEY' };
@@ -282,7 +283,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     });
   });
 
-  it('makes an admin like ours: same roles, usages, life and kind of key', async () => {
+  it('issues an admin certificate with the same roles, usages, lifetime and key type as ours', async () => {
     const keys = await createAdminKeys(secrets, ports);
     const talosconfig = renderTalosconfig({ cluster: 'rack-1', endpoints: ['10.0.0.11'], keys });
     const answer = await ask({ secrets: renderSecretsFile(secrets), talosconfig });
@@ -291,7 +292,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     expect(answer.talosconfig?.client).toMatchObject({ organizations: ['os:admin'], extKeyUsages: [clientAuth] });
   });
 
-  it('refuses an admin of another authority and secrets with a part missing', async () => {
+  it('rejects an admin certificate from another CA, and incomplete secrets', async () => {
     const keys = await createAdminKeys(await createSecrets(ports), ports);
     const talosconfig = renderTalosconfig({ cluster: 'x', endpoints: [], keys: { ...keys, ca: secrets.osCa.crt } });
     const broken = renderSecretsFile(secrets).replace(/ {4}secretboxencryptionsecret: .*\n/, '');
@@ -300,12 +301,12 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     expect(answer.secrets?.error).toMatch(/secretboxencryptionsecret/);
   });
 
-  it('reads the same secrets as we do', () => {
+  it('parses the same secrets as Rackwright', () => {
     expect(parseSecretsFile(renderSecretsFile(secrets))).toEqual(secrets);
   });
 });
 
-/** A document that every Talos takes. */
+/** A document that every Talos version accepts. */
 const anyDocument = 'apiVersion: v1alpha1\nkind: KmsgLogConfig\nname: one\nurl: tcp://10.0.0.1:1/\n';
 
 const oracleDisk = ({ name, serial, wwid, transport }: Disk): OracleDisk => ({
@@ -315,7 +316,7 @@ const oracleDisk = ({ name, serial, wwid, transport }: Disk): OracleDisk => ({
   transport: transport ?? '',
 });
 
-/** Where any text can stand in every Talos. */
+/** A field that takes any string in every Talos version. */
 const extensionService = (configFiles: unknown): PlainDocument => ({
   apiVersion: 'v1alpha1',
   kind: 'ExtensionServiceConfig',
@@ -323,7 +324,7 @@ const extensionService = (configFiles: unknown): PlainDocument => ({
   configFiles,
 });
 
-/** Where any tree can stand in every Talos. */
+/** A field that takes any nested value in every Talos version. */
 const admissionControl = (plugins: unknown): PlainDocument => ({
   version: 'v1alpha1',
   machine: { type: 'controlplane' },

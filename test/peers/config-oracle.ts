@@ -2,7 +2,10 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { buildGo } from './build-go.ts';
 
-/** The Talos releases whose machinery judges what we make: the newest of each minor that the Go proxy has. The tags choose the Go files for it. */
+/**
+ * The Talos releases whose machinery validates our configs: the latest patch of each minor on the Go proxy. The tags
+ * select the Go files for each.
+ */
 export const oracleVersions = [
   { contract: 'v1.11', talos: 'v1.11.6', modfile: 'go-1.11.mod', tags: 'talos11' },
   { contract: 'v1.12', talos: 'v1.12.7', modfile: 'go-1.12.mod', tags: '' },
@@ -29,10 +32,10 @@ export interface OracleDisk {
 }
 
 export interface ConfigVerdict {
-  /** Empty when Talos takes the config. */
+  /** Empty if Talos accepts the config. */
   readonly error: string;
   readonly warnings: readonly string[];
-  /** The config as Talos writes what it has read, whether it takes it or not; empty when it cannot read it. */
+  /** The config as Talos re-encodes it, valid or not. Empty if Talos cannot parse it. */
   readonly encoded: string;
   readonly understood?: Readonly<Record<string, unknown>>;
 }
@@ -49,7 +52,7 @@ export interface CertificateFacts {
 
 export interface OracleAnswer {
   readonly configs: readonly ConfigVerdict[];
-  /** By expression: the disks that it fits. */
+  /** The disks that each expression matches. */
   readonly matches: readonly { readonly error: string; readonly disks: readonly string[] }[];
   readonly secrets?: {
     readonly error: string;
@@ -69,7 +72,7 @@ export type Oracle = (request: OracleRequest) => Promise<OracleAnswer>;
 
 const run = promisify(execFile);
 
-/** The oracle of this Talos release: Talos' own code, asked with one request a process. */
+/** Builds the oracle for a Talos release. It runs Talos' own code, one process per request. */
 export async function configOracle({ modfile, tags }: OracleVersion): Promise<Oracle> {
   const binary = await buildGo('config-oracle', { modfile, tags });
   return async (request) => {

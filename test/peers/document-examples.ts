@@ -39,8 +39,8 @@ const component = { extraArgs: { 'feature-gates': 'A=true' }, env: { GOGC: '50' 
 type Examples = { readonly [Name in DocumentKindName]: readonly DocumentFields<Name>[] };
 
 /**
- * Documents of each kind: the first with most of what can stand together in it, the others with the rest. Values are
- * spelled as Talos spells them.
+ * Example documents of each kind. The first has most of the fields that can be combined, and the others have the rest.
+ * Values use Talos' canonical spelling.
  */
 export function documentExamples(pair: CertificateAndKey): Examples {
   const identity = { cert: pair.crt, key: pair.key };

@@ -23,10 +23,10 @@ const ports = { clock, random: trueRandom };
 const kinds = Object.keys(documentKinds) as DocumentKindName[];
 const kindOf = (name: DocumentKindName): DocumentKind => documentKinds[name];
 
-/** What Talos misses of other documents beside one that stands alone. */
+/** The errors about missing companion documents that Talos reports for a document on its own. */
 const missesOthers =
   /^\d+ errors? occurred:\s*(\* (KubeSpan requires cluster discovery|cluster (ID|secret|name and endpoint) |the following document kinds are only allowed on control plane)[^\n]*\s*)+$/;
-/** Talos' way to say that a kind or a field is not for it. */
+/** The errors by which Talos rejects an unknown kind or field. */
 const unknownTo = /not registered|unknown keys|does not belong to/;
 
 let pair: CertificateAndKey;
@@ -39,7 +39,10 @@ interface Row {
   readonly fields: PlainDocument;
 }
 
-/** The first example of each kind without what is missing, and the others where nothing of theirs is missing. */
+/**
+ * The first example of each kind without its unsupported fields, and the other examples if all their fields are
+ * supported.
+ */
 function rowsFor(names: readonly DocumentKindName[], missing: (name: DocumentKindName) => readonly string[]): Row[] {
   const examples = documentExamples(pair);
   return names.flatMap((name) => {
@@ -69,7 +72,7 @@ describe.each(oracleVersions)('documents of Talos $talos', (version) => {
   const has = (name: DocumentKindName) => hasSince(contract, kindOf(name).since);
   const missing = (name: DocumentKindName) => newerFields(name, contract);
 
-  it('takes every kind that it has, and reads in it what we wrote', async () => {
+  it('accepts every kind that it supports, and parses it as written', async () => {
     const rows = rowsFor(kinds.filter(has), missing);
     const documents = rows.map(({ name, fields }) =>
       configDocument(contract, name, fields as DocumentFields<typeof name>),
@@ -84,7 +87,7 @@ describe.each(oracleVersions)('documents of Talos $talos', (version) => {
     expect(wrong).toEqual([]);
   });
 
-  it('refuses every kind and field that came later, as do we', async () => {
+  it('rejects every kind and field of a later version, as Rackwright does', async () => {
     const later = rowsFor(
       kinds.filter((name) => !has(name)),
       () => [],
@@ -125,7 +128,7 @@ it('has an example for every field of every kind', () => {
   expect(unproven).toEqual([]);
 });
 
-/** The same without what is at the path; lists on the way are looked through. `a=b` takes `a` out where it is `b`. */
+/** Returns a copy without the value at the path, descending into lists. `a=b` removes `a` where it equals `b`. */
 function without(node: PlainDocument, path: string): PlainDocument {
   const [, key = '', rest] = /^([^.=]+)(?:[.=](.+))?$/.exec(path) ?? [];
   if (!(key in node)) return node;
@@ -137,7 +140,7 @@ function without(node: PlainDocument, path: string): PlainDocument {
   return Object.keys(left).length === 0 ? others : { ...node, [key]: left };
 }
 
-/** Paths of what has no fields of its own. */
+/** The paths of all leaf fields. */
 function leavesOf(schema: unknown, path = ''): string[] {
   const { properties, items } = schema as { properties?: Record<string, unknown>; items?: unknown };
   if (items !== undefined && 'properties' in (items as object)) return leavesOf(items, path);

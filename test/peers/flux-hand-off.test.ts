@@ -31,7 +31,7 @@ const configMap = (name: string): KubeObject => ({
   metadata: { name, namespace: 'default' },
 });
 
-/** As an operator with kubectl. */
+/** Changes an object as an operator would with kubectl. */
 async function asOperator(object: KubeObject): Promise<void> {
   const config = new KubeConfig();
   config.loadFromString(peer.kubeconfig);
@@ -39,7 +39,10 @@ async function asOperator(object: KubeObject): Promise<void> {
   await api.patch(structuredClone(object), undefined, undefined, 'kubectl', true, PatchStrategy.ServerSideApply);
 }
 
-/** Type, status and reason of each condition, which of them are of an older generation, and which one is called seen. */
+/**
+ * The type, status and reason of each condition, marked if it is of an older generation, followed by the state of
+ * `observedGeneration`.
+ */
 async function shapeOf(object: KubeObject): Promise<readonly string[]> {
   const is = await there(object);
   const generation = is?.metadata.generation;
@@ -51,7 +54,7 @@ async function shapeOf(object: KubeObject): Promise<readonly string[]> {
   return [...conditions.sort(), seen === generation ? 'seen' : seen === -1 ? 'never seen' : `seen ${String(seen)}`];
 }
 
-/** Nothing is followed any more, and what was applied is pruned. */
+/** Stops all reconciliation and prunes what was applied. */
 async function forget(): Promise<void> {
   const left = [oci(), git()].flatMap((one) => Object.values(fluxObjects(one)).reverse());
   for (const { apiVersion, kind, metadata } of left) {
@@ -67,9 +70,9 @@ afterEach(async () => {
   await forget();
 });
 
-/** What the hand-off and the simulated controllers take for granted of Flux, asked of the one and of the other. */
+/** Runs the assumptions of the hand-off against both the real and the simulated Flux. */
 describe.each([
-  ["Flux' own controllers", startRealFlux],
+  ['the real Flux controllers', startRealFlux],
   ['the simulated controllers', startSimulatedFlux],
 ])('%s', (_, start) => {
   beforeAll(async () => {
@@ -77,13 +80,13 @@ describe.each([
   }, aBuildAt);
   afterAll(() => peer.stop());
 
-  it('are waited for while their kinds are not defined', async () => {
+  it('are waited for while their CRDs are missing', async () => {
     const sentence =
       'The Kubernetes API did not apply GitRepository flux-system/flux-system: its kind is not defined there';
     await handOff(git()).waitsFor(new RegExp(`^${sentence}$`));
   });
 
-  it('are installed and pointed, and it is done when they have applied the revision', async () => {
+  it('are installed and configured, and the hand-off is done once they have applied the revision', async () => {
     const { result, waitsFor } = handOff(git(), everything);
     if (peer.real !== undefined) {
       await waitsFor(/^Deployment flux-system\/flux: /);
@@ -98,7 +101,7 @@ describe.each([
     expect(revision).toBe(revisionOf((await there(source))!));
   });
 
-  it('follow an artifact of a registry', async () => {
+  it('reconcile an OCI artifact', async () => {
     expect(await handOff(oci()).result).toMatchObject({ done: handedOff });
     const { source, kustomization } = fluxObjects(oci());
     expect(await shapeOf(source)).toEqual(fetched);
@@ -106,7 +109,7 @@ describe.each([
     expect(revisionOf((await there(kustomization))!)).toMatch(/^v1@sha256:[0-9a-f]{64}$/);
   });
 
-  it.each(failures)('say why with $what, and go on once it is corrected', async (failure) => {
+  it.each(failures)('report $what, and continue once it is fixed', async (failure) => {
     const from = failure.at(peer.host, failure.source);
     const { waitsFor, leave } = handOff(from);
     await waitsFor(failure.sentence);
@@ -119,7 +122,7 @@ describe.each([
     expect(await shapeOf(kustomization)).toEqual(applied);
   });
 
-  it('give up on an address that can be none, and so does the hand-off, in their words', async () => {
+  it('stall on an invalid URL, and the hand-off fails with their message', async () => {
     const { failed } = await handOff(oci({ named: 'Fleet' })).result;
     expect(failed.map(({ fault }) => `${fault.code} ${fault.message}`)).toEqual([
       expect.stringMatching(
@@ -135,7 +138,7 @@ describe.each([
     ]);
   });
 
-  it('wait for a source that nobody has made', async () => {
+  it('wait for a source that does not exist', async () => {
     const { kustomization } = fluxObjects(git());
     await peer.client.apply(kustomization);
     await expect.poll(() => shapeOf(kustomization), soon).toEqual(['Ready False ArtifactFailed', 'never seen']);
@@ -143,7 +146,7 @@ describe.each([
     expect(digText(ready, 'message')).toBe('GitRepository.source.toolkit.fluxcd.io "flux-system" not found');
   });
 
-  it('are not waited for in silence while somebody has suspended them', async () => {
+  it('are reported as suspended while the hand-off waits', async () => {
     const { kustomization } = fluxObjects(git());
     const suspended = (suspend: boolean) => ({ ...kustomization, spec: { ...specOf(kustomization), suspend } });
     await asOperator(suspended(true));
@@ -154,7 +157,7 @@ describe.each([
     expect(await result).toMatchObject({ done: handedOff });
   });
 
-  it('call what is suspended seen and ready, which the hand-off does not believe', async () => {
+  it('report a suspended object as observed and Ready, which the hand-off does not trust', async () => {
     await handOff(git()).result;
     const { kustomization } = fluxObjects(git());
     const changed = { ...specOf(kustomization), suspend: true, path: './broken' };
@@ -164,7 +167,7 @@ describe.each([
     await handOff(git({ path: './broken' })).waitsFor(/: it is suspended/);
   });
 
-  it('are only read once the hand-off was confirmed, and not called handed off when they follow another address', async () => {
+  it('are only read after a confirmed hand-off, and do not count as handed off with another URL', async () => {
     await handOff(git()).result;
     const check = (source: FluxSource) => {
       const plan = handOffToFlux({ ...peer, kube: (use) => use(peer.client), objects: fluxObjects(source), after: [] });
@@ -175,7 +178,7 @@ describe.each([
   });
 });
 
-describe('with objects that are really applied', () => {
+describe('with objects that are actually applied', () => {
   beforeAll(async () => {
     peer = await startRealFlux();
     const { result, waitsFor, leave } = handOff(git(), everything);
@@ -187,7 +190,7 @@ describe('with objects that are really applied', () => {
   }, aBuildAt);
   afterAll(() => peer.stop());
 
-  it('has of each controller what the manifest of the tests says of it', () => {
+  it('the test manifest matches the upstream Deployment of each controller', () => {
     const { deployments = [], definitions = [] } = peer.real?.programs ?? {};
     const text = readFileSync(new URL('../../simulator/flux-install.yaml', import.meta.url), 'utf8');
     const standIn = parseManifests(text, 'flux-install.yaml');
@@ -214,7 +217,7 @@ describe('with objects that are really applied', () => {
     expect(deployments).toHaveLength(3);
   });
 
-  it('is done only when what the source holds is there, however late the source is', async () => {
+  it('is done only when the contents of the source are applied, however late they arrive', async () => {
     const { waitsFor, result } = handOff(oci({ named: 'late' }));
     await waitsFor(/OCIArtifactPullFailed/);
     expect(await there(configMap('from-source'))).toBeUndefined();
@@ -226,7 +229,7 @@ describe('with objects that are really applied', () => {
     expect(revisionOf((await there(fluxObjects(oci()).kustomization))!)).toBe(revision);
   });
 
-  it('is not done by what was applied from the address before', async () => {
+  it('does not count a revision from the previous URL as done', async () => {
     await handOff(git()).result;
     const { kustomization } = fluxObjects(git());
     const next = await peer.real?.source.commit('next', {
@@ -244,7 +247,7 @@ describe('with objects that are really applied', () => {
     expect(await there(configMap('from-source'))).toBeUndefined();
   });
 
-  it('says that nobody answers where the source is to be', async () => {
+  it('reports an unreachable source', async () => {
     const refused = /^GitRepository \S+ GitOperationFailed: .*dial tcp 127.0.0.1:1: connect: connection refused$/;
     await handOff(gitAt('127.0.0.1:1')).waitsFor(refused);
   });
@@ -255,7 +258,7 @@ describe('with objects that are really applied', () => {
       /: ReconciliationFailed: Odd\/default\/a dry-run failed: no matches for kind "Odd" in version "odd.example.com\/v1"$/,
     ],
     ['refused', /: ReconciliationFailed: ConfigMap\/default\/Not_A_Name dry-run failed \(Invalid\): /],
-  ])('says what the API says of an object that is %s', async (folder, sentence) => {
+  ])('reports the API error for an object that is %s', async (folder, sentence) => {
     await handOff(git({ path: `./${folder}` })).waitsFor(sentence);
   });
 });

@@ -25,7 +25,7 @@ import { type InstallingNode, startInstallingNode } from './start-installing-nod
 
 const address = '127.106.200.11';
 const speed = 5;
-/** The Go node has no Kubernetes behind it: the path is followed until its kubeconfig is written. */
+/** The Go node has no Kubernetes, so the install runs only until the kubeconfig is written. */
 const untilKubeconfig = (plan: Plan): Plan =>
   plan.filter(({ id }) => !/^(settings$|kubernetes-api$|nodes$|flux\/)/.test(id));
 
@@ -56,7 +56,7 @@ const rackFile = {
   },
 };
 
-describe("the install's path on a node of Go's TLS and gRPC and Talos' own machinery", () => {
+describe('an install on a node built from Go\'s TLS and gRPC and Talos\' machinery', () => {
   let folder: string;
   let node: InstallingNode;
   const events: StampedEvent[] = [];
@@ -129,7 +129,7 @@ describe("the install's path on a node of Go's TLS and gRPC and Talos' own machi
     expect(done().slice(5).sort()).toEqual(['etcd-health', 'health/cp-1', 'join-etcd', 'kubeconfig']);
   });
 
-  it('left a machine that runs from the one disk of the plan, and lets in only holders of our keys', async () => {
+  it('leaves a machine that runs from the planned disk and accepts only our client certificates', async () => {
     await expect(observeTalos({ address })).rejects.toMatchObject({ code: 'talos/configured-by-others' });
     const [context] = parseTalosconfig(await readFile(join(folder, 'peer.talosconfig'), 'utf8')).contexts;
     const keys = context?.keys as TalosKeys;
@@ -147,7 +147,7 @@ describe("the install's path on a node of Go's TLS and gRPC and Talos' own machi
     }
   });
 
-  it('wrote a kubeconfig that Go has signed with the authority of the config, for its owner alone', async () => {
+  it('writes a private kubeconfig that the node signed with the CA from the config', async () => {
     const path = join(folder, 'peer.kubeconfig');
     expect((await stat(path)).mode & 0o777).toBe(0o600);
     const { clusters, users } = parse(await readFile(path, 'utf8')) as {
@@ -161,13 +161,13 @@ describe("the install's path on a node of Go's TLS and gRPC and Talos' own machi
     expect([client.verify(authority.publicKey), client.subject]).toEqual([true, 'O=system:masters\nCN=admin']);
   });
 
-  it('finds everything done when it runs again, and has applied and bootstrapped once in all', async () => {
+  it('changes nothing on a second run, and applies and bootstraps only once', async () => {
     events.length = 0;
     expect(await up()).toBe(0);
     expect(events.filter(({ type }) => type === 'step.started')).toEqual([]);
     const heard = await node.stop();
     const count = (name: string) => heard.filter(({ call }) => call === `/machine.MachineService/${name}`).length;
-    // The second bootstrap is that of the test above, which was refused.
+    // The second bootstrap is the rejected one from the test above.
     expect([count('ApplyConfiguration'), count('Bootstrap')]).toEqual([1, 2]);
   });
 });

@@ -67,7 +67,7 @@ const faultOf = async (asked: Promise<unknown>): Promise<Fault> =>
     (thrown: unknown) => (thrown instanceof Fault ? thrown : Promise.reject(thrown as Error)),
   );
 
-/** What cluster/ and the simulated API both take for granted of Kubernetes, asked of the one and of the other. */
+/** Runs the assumptions of cluster/ against both the real and the simulated Kubernetes API. */
 describe.each(Object.entries(servers))('%s', (_, start) => {
   let credentials: KubeCredentials;
   let server: Server;
@@ -92,7 +92,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     return api.patch(structuredClone(object), undefined, undefined, 'kubectl', force, PatchStrategy.ServerSideApply);
   };
 
-  it('makes nothing of applying the same thing twice', async () => {
+  it('changes nothing when the same object is applied twice', async () => {
     const first = await client.apply(configMap('twice', { a: '1' }));
     const second = await client.apply(configMap('twice', { a: '1' }));
     expect(second.metadata.resourceVersion).toBe(first.metadata.resourceVersion);
@@ -101,26 +101,26 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     );
   });
 
-  it('removes what is applied no more, and keeps what another manager applied', async () => {
+  it('removes fields that are no longer applied, and keeps those of another manager', async () => {
     await client.apply(configMap('less', { a: '1', b: '2' }));
     await asKubectl(configMap('less', { c: '3' }));
     expect((await client.apply(configMap('less', { a: '1' })))['data']).toEqual({ a: '1', c: '3' });
   });
 
-  it('refuses a field of another manager and names it', async () => {
+  it('rejects a field of another manager and names it', async () => {
     await asKubectl(configMap('theirs', { a: 'theirs' }));
     const fault = await faultOf(client.apply(configMap('theirs', { a: 'ours' })));
     expect(fault.code).toBe('kube/conflict');
     expect(fault.message).toContain('conflict with "kubectl" (.data.a)');
   });
 
-  it('lets an owner lose a field by force, and then meet the conflict itself', async () => {
+  it('transfers a field on a forced apply, and the previous owner then gets the conflict', async () => {
     await client.apply(configMap('forced', { a: 'ours' }));
     await asKubectl(configMap('forced', { a: 'theirs' }), true);
     expect((await faultOf(client.apply(configMap('forced', { a: 'ours' })))).code).toBe('kube/conflict');
   });
 
-  it('applies nothing to another version than the one that is named', async () => {
+  it('rejects an apply with a stale resourceVersion', async () => {
     const first = await client.apply(configMap('claimed', { a: '1' }));
     const { resourceVersion } = first.metadata;
     const from = (data: Record<string, string>): KubeObject => {
@@ -132,7 +132,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect((await client.get('v1', 'ConfigMap', 'claimed', 'default'))?.['data']).toEqual({ a: '2' });
   });
 
-  it('has the same words for what is not there', async () => {
+  it('reports missing objects with the same message', async () => {
     const nowhere = await faultOf(client.apply(configMap('x', {}, 'nowhere')));
     expect(nowhere.code).toBe('kube/not-found');
     expect(nowhere.message).toContain('namespaces "nowhere" not found');
@@ -142,20 +142,20 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect(await client.list('odd.example.com/v1', 'Odd')).toEqual([]);
   });
 
-  it('refuses a name that is none, and does not let the content of a Secret out', async () => {
+  it('rejects an invalid name without leaking the data of a Secret', async () => {
     expect((await faultOf(client.apply(configMap('Not_A_Name', {})))).code).toBe('kube/rejected');
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'Not_A_Name' }, stringData: { a: 'hunter2' } };
     expect((await faultOf(client.apply(secret))).message).not.toContain('hunter2');
   });
 
-  it('lets nobody in who is not an administrator', async () => {
+  it('rejects a client that is not an administrator', async () => {
     const guest = connectKube(await credentials.kubeconfig(server.port, 'guests'));
     const fault = await faultOf(guest.list('v1', 'Secret'));
     await guest.close();
     expect(fault.code).toBe('kube/forbidden');
   });
 
-  it('counts generations of a Deployment, and keeps its status apart', async () => {
+  it('counts the generations of a Deployment, and keeps its status separate', async () => {
     const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'a', image: 'a' }] } };
     const deployment = (replicas: number): KubeObject => ({
       apiVersion: 'apps/v1',
@@ -168,7 +168,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect((await client.apply(deployment(2))).metadata.generation).toBe(2);
   });
 
-  /** What a controller or a kubelet writes of an object. */
+  /** Writes the status of an object, as a controller or kubelet does. */
   const report = async (object: KubeObject, status: object) => {
     const { apiVersion, kind, metadata } = object;
     const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
@@ -184,7 +184,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     await transport.close();
   };
 
-  it('deletes an object, also one that is not there and one of a kind that nobody knows', async () => {
+  it('deletes an object, and tolerates a missing object or an unknown kind', async () => {
     await client.apply(configMap('gone', { a: '1' }));
     await client.delete('v1', 'ConfigMap', 'gone', 'default');
     expect(await client.get('v1', 'ConfigMap', 'gone', 'default')).toBeUndefined();
@@ -195,7 +195,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect(await client.get('v1', 'Node', 'gone')).toBeUndefined();
   });
 
-  it('takes a node out of service beside the taints of others, and not over a change that it has not seen', async () => {
+  it('adds the out-of-service taint beside other taints, and never over a concurrent change', async () => {
     const theirs = { key: 'example.com/theirs', effect: 'NoSchedule' };
     const node: KubeObject = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'off' }, spec: { taints: [theirs] } };
     await asKubectl(node);
@@ -213,7 +213,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     await client.delete('v1', 'Node', 'off');
   });
 
-  it('keeps what somebody wants to finish first, marked as going', async () => {
+  it('keeps an object with a finalizer, marked for deletion', async () => {
     const held = configMap('held', {});
     await client.apply({ ...held, metadata: { ...held.metadata, finalizers: ['example.com/wait'] } });
     await client.delete('v1', 'ConfigMap', 'held', 'default');
@@ -223,7 +223,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect(await client.get('v1', 'ConfigMap', 'held', 'default')).toBeUndefined();
   });
 
-  it('evicts a pod as far as its disruption budget lets it', async () => {
+  it('evicts a pod only if its PodDisruptionBudget allows it', async () => {
     await client.apply({
       apiVersion: 'v1',
       kind: 'ServiceAccount',
@@ -256,7 +256,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     await client.evict('web', 'default');
   });
 
-  describe('the checks of a healthy cluster', () => {
+  describe('the cluster health checks', () => {
     const kube: UseKube = (use) => use(client);
     const spec = (cni: 'flannel' | 'none') =>
       ({ cluster: { cni }, machines: [{ name: 'node-1', address: '10.0.0.11' }] }) as unknown as RackSpec;
@@ -280,7 +280,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     });
     const reasoned = (words: string) => ({ kind: 'blocked', reason: expect.stringContaining(words) as string });
 
-    it('want each machine as a node by its own address, and Ready where the pod network is there', async () => {
+    it('require each machine to be a node with its own address, and Ready if there is a CNI', async () => {
       expect(await nodes('none')).toEqual({ kind: 'blocked', reason: 'not registered yet: node-1' });
       await client.apply(node(false));
       expect(await nodes('none')).toEqual(reasoned('node-1 is registered with no address, not with 10.0.0.11'));
@@ -291,7 +291,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
       expect(await nodes('flannel')).toEqual(reasoned('Node node-1:'));
     });
 
-    it('wait for what Talos runs there, and not for what is switched off', async () => {
+    it('wait for the system workloads of Talos, except disabled ones', async () => {
       expect(await systemPods()).toEqual({ kind: 'done' });
       await report(node(false), { conditions: [{ type: 'Ready', status: 'True' }] });
       const proxy = workload('DaemonSet', 'kube-proxy');
@@ -311,7 +311,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
       expect(await systemPods()).toEqual(reasoned('Deployment kube-system/coredns'));
     });
 
-    it('do not wait for ever where somebody has cordoned what there is', async () => {
+    it('do not wait forever when all nodes are cordoned', async () => {
       await client.apply(node(true));
       await report(node(true), {
         addresses: [{ type: 'InternalIP', address: '10.0.0.11' }],
@@ -322,7 +322,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     });
   });
 
-  it.each(['flannel', 'none'] as const)('takes Flux as it is arranged for a cluster with cni %s', async (cni) => {
+  it.each(['flannel', 'none'] as const)('accepts the Flux manifest for a cluster with cni %s', async (cni) => {
     const release = parseManifests(manifest, 'flux-install.yaml');
     const { first, rest } = orderForApply(arrangeFlux(release, { cni, dnsDomain: 'rack.local' }));
     for (const object of first) await client.apply(object);
@@ -347,7 +347,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
   });
 });
 
-/** The object without its quantities, which the API writes in a way of its own: `1k` for 1000. */
+/** The object without its quantities, which the API server normalizes (`1k` for 1000). */
 function withoutQuantities(object: KubeObject): object {
   const isQuantities = (key: string) => ['requests', 'limits', 'hard'].includes(key);
   return JSON.parse(JSON.stringify(object), (key, value: unknown) => (isQuantities(key) ? undefined : value)) as object;

@@ -23,15 +23,15 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     (await ask({ contract: version.contract, configs: [{ yaml: renderMaintenanceConfig(parts), disks: [] }] }))
       .configs[0];
 
-  it('takes a maintenance config, and finds nothing in it that would install a machine', async () => {
+  it('accepts a maintenance config, which contains nothing that installs a machine', async () => {
     expect(checkMaintenanceConfig(pieces, `${version.contract}.0`)).toEqual([]);
     const verdict = await judge(pieces);
     expect([verdict?.error, verdict?.encoded.match(/^kind: /gm)?.length]).toEqual(['', pieces.length]);
-    // What Talos understands of a machine is of the main document.
+    // Talos reads the machine's settings from the main document.
     expect(verdict?.understood).toBeUndefined();
   });
 
-  it('has a main document where we refuse one', async () => {
+  it('finds a main document in every config that Rackwright rejects for having one', async () => {
     expect(checkMaintenanceConfig([main], `${version.contract}.0`)).toHaveLength(1);
     expect((await judge([main as never]))?.encoded).toContain('machine:');
   });

@@ -18,9 +18,10 @@ for (const { name, isConfigured, isOld } of [
 ]) {
   const largestRequestBytes = isOld ? oldBytes : apidBytes;
 
-  // With isOld the Go node has the limits of that server, but all methods: what is not there is not asked.
+  // With isOld the Go node has the limits of the old server but all methods, so methods that the old server lacks are
+  // not tested.
   if (!isOld) {
-    describeNode(`Go, Talos' own stubs and COSI's own server, ${name}`, async () => {
+    describeNode(`Go with the Talos stubs and the COSI server, ${name}`, async () => {
       const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
       const node = await startTalosNode(authority, isConfigured, ports, { isOld });
       let isThere = false;

@@ -22,17 +22,17 @@ import type { TalosKeys } from '../../talos/index.ts';
 import { opensslPem } from '../../talos/keys/certificates/private-key.ts';
 import { grpcMethod } from '../../talos/wire/grpc-service.ts';
 
-/** A node that shows one disk more, or takes one away, when it is told to. */
+/** A node under test, which can add or remove a disk on request. */
 export interface BehavingNode {
   readonly address: string;
   readonly port: number;
-  /** What it lets in; `undefined`: it is in maintenance mode. */
+  /** The client credentials that it accepts, or `undefined` in maintenance mode. */
   readonly keys: TalosKeys | undefined;
-  /** Of another cluster. */
+  /** Credentials of another cluster. */
   readonly strangersKeys: TalosKeys;
-  /** Of its maintenance server before 1.13: 4 MiB. */
+  /** 4 MiB for the maintenance server before 1.13. */
   readonly largestRequestBytes: number;
-  /** An upgrade with this image ends with an exit code other than 0. */
+  /** An upgrade with this image ends with a non-zero exit code. */
   readonly failingImage?: string;
   changeDisks(): void;
   reboot(): void;
@@ -41,7 +41,7 @@ export interface BehavingNode {
 
 const metadataOf = { namespace: 'runtime', type: 'Disks.block.talos.dev' };
 
-/** What every node does, real or not, seen from the wire: whichever lies fails. */
+/** Defines the wire-level contract tests that both a real and a simulated node must pass. */
 export function describeNode(name: string, start: () => Promise<BehavingNode>): void {
   describe(`a node: ${name}`, () => {
     let node: BehavingNode;
@@ -115,12 +115,12 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
         event.map(({ eventType, resource }) => `${nameOf(eventType)} ${resource?.metadata?.id ?? ''}`.trim()),
       );
 
-    it('speaks HTTP/2 over TLS 1.2 and newer, and tells by TLS alone who gets in', async () => {
+    it('serves HTTP/2 over TLS 1.2 or newer, and authenticates by TLS alone', async () => {
       const shake = (options: object) => firstBytes(node, options);
       expect(await shake({ maxVersion: 'TLSv1.1', minVersion: 'TLSv1', ciphers: 'DEFAULT@SECLEVEL=0' })).toMatch(
         /^refused/,
       );
-      // TLS 1.3: the refusal of a client without a certificate comes after the client's side of the handshake.
+      // In TLS 1.3, a client without a certificate is rejected after its side of the handshake completes.
       const isOpen = node.keys === undefined;
       expect(await shake({})).toMatch(isOpen ? /^h2 served/ : /^refused .*CERTIFICATE_REQUIRED/);
       if (node.keys === undefined) return;
@@ -128,7 +128,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(await shake(secure(node.strangersKeys))).toMatch(/^refused/);
     });
 
-    it('answers a call that names no node without the metadata of an envelope', async () => {
+    it('omits the response metadata for a call that names no node', async () => {
       if (node.largestRequestBytes < 32 * 2 ** 20) return;
       const { messages } = await unary(MachineService.method.version, {});
       expect(messages).toHaveLength(1);
@@ -136,14 +136,14 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(messages[0]?.version?.tag).toMatch(/^v1\.\d+\.\d+/);
     });
 
-    it('takes requests up to its limit, and refuses larger ones by name', async () => {
+    it('accepts requests up to its size limit, and rejects larger ones with RESOURCE_EXHAUSTED', async () => {
       const apply = (bytes: number) =>
         codeOf(unary(MachineService.method.applyConfiguration, { data: Buffer.alloc(bytes, 'x'), mode: Mode.AUTO }));
       expect(await apply(node.largestRequestBytes - 1024)).toBe('INVALID_ARGUMENT');
       expect(await apply(node.largestRequestBytes + 1024)).toBe('RESOURCE_EXHAUSTED');
     });
 
-    it('has no method and no service that it does not know', async () => {
+    it('returns UNIMPLEMENTED for an unknown method or service', async () => {
       const call = (path: string) =>
         codeOf(
           new Promise((resolve, reject) => {
@@ -160,7 +160,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(await call('/machine.NonsenseService/List')).toBe('UNIMPLEMENTED');
     });
 
-    it('lists resources sorted, with both halves of each spec', async () => {
+    it('lists resources in order, with YAML and protobuf specs', async () => {
       const listed = await stream(State.method.list, metadataOf);
       const ids = listed.map(({ resource }) => resource?.metadata?.id ?? '');
       expect(ids.length).toBeGreaterThan(1);
@@ -183,7 +183,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(await codeOf(unary(State.method.get, { ...metadataOf, id: 'nobody' }))).toBe('NOT_FOUND');
     });
 
-    it('watches one: nothing, then what is there or a tombstone with an empty spec', async () => {
+    it('watches one resource: an empty message, then the resource or a tombstone with an empty spec', async () => {
       const [empty, gone] = await watch({ id: 'nobody', apiVersion: 1 }, 2);
       expect(empty?.event).toEqual([]);
       expect(gone?.event).toMatchObject([{ eventType: EventType.DESTROYED }]);
@@ -195,7 +195,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(await codeOf(watch({ id: 'nobody', options: { bootstrapContents: true } }, 2))).toBe('UNIMPLEMENTED');
     });
 
-    it('watches all: nothing, everything sorted, the end of that, and then each change', async () => {
+    it('watches a type: an empty message, the sorted resources, BOOTSTRAPPED, then each change', async () => {
       const ids = (await stream(State.method.list, metadataOf)).map(({ resource }) => resource?.metadata?.id ?? '');
       const contents = { bootstrapContents: true };
       const all = [...ids.map((id) => `CREATED ${id}`), 'BOOTSTRAPPED'];
@@ -207,7 +207,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(brief(together).flat()).toEqual(all);
 
       const changes = watch({ options: contents, apiVersion: 1 }, all.length + 2);
-      // An API of version 0 is not told where the contents end: the next that it hears is a change.
+      // API version 0 gets no BOOTSTRAPPED event, so its next event is a change.
       const old = watch({ options: contents }, ids.length + 2);
       await watch({ options: contents, apiVersion: 1 }, all.length + 1);
       node.changeDisks();
@@ -216,7 +216,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(brief(await old).at(-1)).toEqual([change]);
     });
 
-    it('begins its events with a hello, and names their kinds in its own way', async () => {
+    it('starts its event stream with a hello, and uses Talos type URLs', async () => {
       if (node.largestRequestBytes < 32 * 2 ** 20) {
         expect(await codeOf(stream(MachineService.method.events, { tailEvents: -1 }, 3))).toBe('UNIMPLEMENTED');
         return;
@@ -226,7 +226,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       for (const { data } of events) expect(data?.typeUrl).toMatch(/^talos\/runtime\/machine\.\w+Event$/);
     });
 
-    it('sends a kubeconfig in an archive that is never closed', async () => {
+    it('sends the kubeconfig in a tar archive without a trailer', async () => {
       if (node.keys === undefined) return;
       const pieces = await stream(MachineService.method.kubeconfig, {});
       const archive = gunzipSync(Buffer.concat(pieces.map(({ bytes }) => bytes)));
@@ -236,7 +236,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(archive.toString('utf8', 512)).toMatch(/^apiVersion: v1\nkind: Config\n/);
     });
 
-    it('ends a failed installer with an exit code and the status OK', async () => {
+    it('reports a failed installer by exit code, with the status OK', async () => {
       if (node.failingImage === undefined) return;
       const containerd = { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_SYSTEM };
       const told = await stream(LifecycleService.method.upgrade, {
@@ -248,7 +248,7 @@ export function describeNode(name: string, start: () => Promise<BehavingNode>): 
       expect(response?.value).not.toBe(0);
     });
 
-    it('breaks off what is in flight when it reboots, and describes itself anew', async () => {
+    it('aborts in-flight calls on reboot, and recreates its resources', async () => {
       if (node.keys === undefined) return;
       const id = 'loop0';
       const created = async () => (await unary(State.method.get, { ...metadataOf, id })).resource?.metadata?.created;
@@ -280,7 +280,7 @@ function bare({ address, port }: BehavingNode, keys: TalosKeys | undefined): Cli
   });
 }
 
-/** What becomes of a connection: whether the node begins to speak, and in which protocol, or why not. */
+/** Connects and reports whether the node serves the connection and with which protocol, or why it refuses. */
 function firstBytes({ address, port }: BehavingNode, options: object): Promise<string> {
   return new Promise((resolve) => {
     const socket = connectTls({ host: address, port, rejectUnauthorized: false, ALPNProtocols: ['h2'], ...options });
@@ -290,6 +290,6 @@ function firstBytes({ address, port }: BehavingNode, options: object): Promise<s
     };
     socket.once('data', () => end(`${String(socket.alpnProtocol)} served ${String(socket.getProtocol())}`));
     socket.once('error', (error: NodeJS.ErrnoException) => end(`refused ${error.code ?? error.message}`));
-    socket.once('close', () => end('refused without a word'));
+    socket.once('close', () => end('refused without an error'));
   });
 }

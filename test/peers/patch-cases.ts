@@ -4,7 +4,7 @@ import { documentKinds, documentShape, fieldsOf } from '../../talos/document/con
 import type { Shape } from '../../talos/document/field-shape.ts';
 import { type TalosContract } from '../../talos/document/talos-contract.ts';
 
-/** A config and patches on it, as texts. */
+/** A config and its patches, as YAML text. */
 export interface PatchCase {
   readonly config: string;
   readonly patches: readonly string[];
@@ -14,7 +14,9 @@ type Tree = Record<string, unknown>;
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-/** Few values of each form, so that config and patch often meet; the first of each means nothing to Talos. */
+/**
+ * A few values of each type, so that config and patch often overlap. The first of each has no special meaning to Talos.
+ */
 const leaves: Readonly<Record<string, readonly (string | number)[]>> = {
   Prefix: ['10.0.0.0/24', '10.1.0.0/16'],
   Addr: ['10.0.0.1', '10.0.0.2'],
@@ -29,7 +31,7 @@ const leaves: Readonly<Record<string, readonly (string | number)[]>> = {
   DiskSize: ['10 GB', '1GiB'],
 };
 
-/** Values of enums by the key that holds them. The zero value comes first where it has a text that Talos reads. */
+/** Enum values by key. The zero value comes first if it has a name that Talos parses. */
 const enums: Readonly<Record<string, readonly string[]>> = {
   ingress: ['accept', 'block'],
   protocol: ['tcp', 'udp'],
@@ -49,7 +51,7 @@ const enums: Readonly<Record<string, readonly string[]>> = {
   action: ['unspec', 'unicast'],
 };
 
-/** The same by the zero value, where a key holds different enums. */
+/** Enum values by zero value, for keys that hold different enums. */
 const enumsByZero: Readonly<Record<string, readonly string[]>> = {
   linear: ['linear', 'raid0', 'raid1'],
   raid1: ['raid1'],
@@ -60,7 +62,7 @@ const enumsByZero: Readonly<Record<string, readonly string[]>> = {
 const bytesOf = (key: string): readonly string[] =>
   /hardwareAddr|duidRaw/i.test(key) ? ['02:00:00:00:00:01', '02:00:00:00:00:02'] : [base64('one'), base64('two'), ''];
 
-/** Undefined where no value is known: the field is left out. */
+/** Returns `undefined` if no value is known, which omits the field. */
 function valueOf(minor: TalosContract, shape: Shape, key: string, depth: number): fc.Arbitrary<unknown> | undefined {
   switch (shape.kind) {
     case 'mapping':
@@ -151,7 +153,7 @@ function documentOf(minor: TalosContract, kind: string): fc.Arbitrary<Tree> {
 
 const identity = (document: Tree) => `${String(document['kind'])}/${String(document['name'])}`;
 
-/** A few documents, none twice, the main one among them when asked for. */
+/** Generates a few distinct documents, including the main document if `hasMain` is set. */
 function documentsOf(
   minor: TalosContract,
   kinds: readonly string[],
@@ -168,7 +170,7 @@ function documentsOf(
     );
 }
 
-/** Puts deletions at some of the places of a document. */
+/** Inserts `$patch: delete` at random places in a document. */
 function withDeletions(document: Tree): fc.Arbitrary<Tree> {
   return fc.infiniteStream(fc.integer({ min: 0, max: 99 })).map((chances) => {
     const isHit = (percent: number) => (chances.next().value as number) < percent;
@@ -192,9 +194,9 @@ function withDeletions(document: Tree): fc.Arbitrary<Tree> {
 const written = (documents: readonly Tree[]): string =>
   documents.map((document) => stringify(document, { version: '1.1', lineWidth: 0 })).join('---\n');
 
-/** Configs and patches over all fields of all kinds that this minor has. */
+/** Generates configs and patches over all fields of all document kinds of this minor version. */
 export function patchCases(minor: TalosContract, kinds = documentKinds(minor)): fc.Arbitrary<PatchCase> {
-  // A pair of virtual links needs two names to be loaded at all.
+  // A veth pair does not load without two names.
   const plain = kinds.filter((kind) => kind !== 'VethConfig');
   return fc
     .uniqueArray(fc.constantFrom(...plain), { minLength: 1, maxLength: 2 })

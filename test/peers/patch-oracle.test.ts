@@ -11,7 +11,7 @@ import { type PatchOracle, type PatchVerdict, patchOracle, patchOracles } from '
 const count = 500;
 const allKinds = ['', ...new Set(talosContracts.flatMap(documentKinds))];
 
-/** Where we differ from Talos on purpose, by what each says there, and why. */
+/** The intended differences from Talos, identified by the error of each side. */
 const accepted: readonly {
   readonly ours: RegExp;
   readonly talos: RegExp;
@@ -22,7 +22,7 @@ const accepted: readonly {
     ours: /lookup failed: the config has no .* to delete from/,
     talos: /^$/,
     minors: 'v1.11 v1.12 v1.13',
-    why: 'Talos puts the deletion itself into the config, which nothing can load until the next patch deletes it again',
+    why: 'Talos writes the delete directive into the config, which then cannot be loaded until a later patch removes it',
   },
 ];
 
@@ -74,18 +74,18 @@ describe.each(patchOracles)('Talos $talos', (version) => {
         one.talos.test(oursError || error),
     );
 
-  it('has the fields that our table says', async () => {
-    // `vitest --update` writes the table anew when a newer patch release has other fields.
+  it('has the fields in our field table', async () => {
+    // `vitest --update` regenerates the table when a newer patch release changes the fields.
     const file = resolve('talos/document', `fields-${minor}.json`);
     await expect(`${JSON.stringify(fields, undefined, 2)}\n`).toMatchFileSnapshot(file);
   });
 
-  it('makes the same of generated configs and patches as we do, and refuses the same', async () => {
+  it('applies and rejects generated patches as Rackwright does', async () => {
     const cases = fc.sample(patchCases(minor), { numRuns: count, seed: 4 });
     expect(await compare(cases)).toBeGreaterThan(count / 2);
   });
 
-  it('takes JSON patches on a config of one document, and on no other', async () => {
+  it('accepts JSON patches only on a single-document config', async () => {
     const config = 'machine:\n  certSANs: [a, b]\n  sysctls:\n    a/b: "1"\n';
     const two = `${config}---\napiVersion: v1alpha1\nkind: KmsgLogConfig\nname: one\nurl: tcp://127.0.0.1:514\n`;
     const operations = [

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import type { FieldTable } from '../../talos/document/config-fields.ts';
 import { buildGo } from './build-go.ts';
 
-/** The Talos releases whose machinery judges our patches: the newest of each supported minor that the Go proxy has. */
+/** The Talos releases whose machinery checks our patches: the latest patch of each supported minor on the Go proxy. */
 export const patchOracles = [
   { minor: 'v1.11', talos: 'v1.11.6', modfile: 'go-1.11.mod' },
   { minor: 'v1.12', talos: 'v1.12.7', modfile: 'go-1.12.mod' },
@@ -12,21 +12,21 @@ export const patchOracles = [
 ] as const;
 
 export interface PatchOracleRequest {
-  /** Kinds of documents to describe. */
+  /** The document kinds to describe. */
   readonly kinds?: readonly string[];
   readonly patches?: readonly {
     readonly config: string;
     readonly patches: readonly string[];
-    /** What we made of them; empty when we refused. */
+    /** Our result, or empty if we rejected the patches. */
     readonly ours: string;
   }[];
   readonly configs?: readonly string[];
 }
 
 export interface PatchVerdict {
-  /** Empty when Talos took the patches. */
+  /** Empty if Talos accepted the patches. */
   readonly error: string;
-  /** The two results in Talos' own form. */
+  /** Both results, as Talos encodes them. */
   readonly patched: string;
   readonly ours: string;
   readonly oursError: string;
@@ -48,7 +48,7 @@ export type PatchOracle = (request: PatchOracleRequest) => Promise<PatchOracleAn
 
 const run = promisify(execFile);
 
-/** Talos' own code of this release, asked with one request a process. */
+/** Builds the oracle for a Talos release. It runs Talos' own code, one process per request. */
 export async function patchOracle({ modfile }: (typeof patchOracles)[number]): Promise<PatchOracle> {
   const binary = await buildGo('patch-oracle', { modfile });
   return async (request) => {

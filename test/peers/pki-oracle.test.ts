@@ -22,12 +22,12 @@ import { trueRandom } from '../../talos/testing/true-random.ts';
 import { VirtualClock } from '../fakes/virtual-clock.ts';
 import { type PkiOracle, pkiOracle, pkiOracleVersions } from './pki-oracle.ts';
 
-/** Go judges certificates by the real time. */
+/** Go validates certificates against the real time. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 const ports = { clock, random: trueRandom };
 const contractOf = (talos: string) => talos.split('.').slice(0, 2).join('.');
 
-describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
+describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
   let ask: PkiOracle;
   let secrets: TalosSecrets;
   beforeAll(async () => {
@@ -35,7 +35,7 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
   });
   const created = async (contract = contractOf(version.talos)) => (await ask({ contract, create: true })).created!;
 
-  it('are like ours: every authority, the admin of Talos and the admin of Kubernetes', async () => {
+  it('match ours: every CA, and the Talos and Kubernetes admin certificates', async () => {
     const theirs = await created();
     const keys = await createAdminKeys(secrets, ports);
     const answer = await ask({
@@ -56,14 +56,14 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
     expect(answer.talosconfig?.contexts['rack-1']?.client).toEqual(theirs.admin);
     expect(answer.kubeconfig).toMatchObject({ error: '', context: 'admin@rack-1', server: 'https://10.0.0.10:6443' });
     expect(answer.kubeconfig?.client).toEqual(theirs.kubernetesAdmin);
-    // What the comparison is worth: the facts are there, and tell these apart.
+    // Shows that the comparison is meaningful: the facts are present and distinguish these certificates.
     expect(theirs.authorities['os']).toMatchObject({ subject: 'O=talos', seconds: 87_600 * 3600, keyUsage: 33 });
     expect(theirs.kubernetesAdmin).toMatchObject({ subject: 'CN=admin,O=system:masters', keyUsage: 5 });
     expect(theirs.admin).toMatchObject({ subject: 'O=os:admin', keyUsage: 1, extKeyUsages: [2], seconds: 8760 * 3600 });
   });
 
   it.each(['v1.2', 'v1.6', undefined])(
-    'are read by us, written by us and read by Talos again (contract %s)',
+    'survive a round trip through Rackwright (contract %s)',
     async (contract) => {
       const theirs = await created(contract);
       const read = parseSecretsFile(theirs.secrets);
@@ -82,7 +82,7 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
     },
   );
 
-  it('sign clients of any role under the authorities of Talos, and Talos takes them', async () => {
+  it('let Rackwright sign client certificates of any role that Talos accepts', async () => {
     const read = parseSecretsFile((await created()).secrets);
     const keys = await createClientKeys(read, { roles: ['os:reader', 'os:etcd:backup'], hours: 1 }, ports);
     const answer = await ask({ talosconfig: renderTalosconfig({ cluster: 'c', endpoints: [], keys }) });
@@ -92,7 +92,7 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
     });
   });
 
-  it('stay in a talosconfig that we add a context to', async () => {
+  it('are preserved when Rackwright adds a context to a talosconfig', async () => {
     const theirs = await created();
     const keys = await createAdminKeys(secrets, ports);
     const merged = mergeTalosconfig(theirs.talosconfig, { cluster: 'rack-1', endpoints: ['10.0.0.12'], keys });
@@ -106,7 +106,7 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
     });
   });
 
-  it('are refused by Talos when we refuse them: an expired client, and one of another authority', async () => {
+  it('are rejected by both for an expired client certificate, or one from another CA', async () => {
     const old = { now: () => new Date(Date.now() - 2 * 3_600_000) };
     const earlier = { ...ports, clock: Object.assign(new VirtualClock(), old) };
     const late = await createClientKeys(await createSecrets(earlier), { roles: ['os:admin'], hours: 1 }, earlier);
@@ -124,7 +124,7 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
     }
   });
 
-  it('are refused by Talos when we refuse them: secrets with a foreign key, or with a part missing', async () => {
+  it('are rejected by both for a mismatched key or a missing part', async () => {
     const other = parseSecretsFile((await created()).secrets);
     const mixed = { ...secrets, osCa: { crt: secrets.osCa.crt, key: other.osCa.key } };
     expect((await ask({ secrets: renderSecretsFile(mixed) })).secrets?.error).toMatch(/key/);
@@ -148,8 +148,8 @@ describe.each(pkiOracleVersions)('the keys of Talos $talos', (version) => {
   });
 });
 
-describe('sealed secrets', () => {
-  it('open with age, and ours open what age sealed, with the key file of SOPS and age-keygen', async () => {
+describe('encrypted secrets', () => {
+  it('interoperate with age in both directions, using the key file format of SOPS and age-keygen', async () => {
     const ask = await pkiOracle(pkiOracleVersions[2]);
     const identity = await createSealIdentity();
     const text = 'cluster: {}\n# 32 grüße\n'.repeat(5000);

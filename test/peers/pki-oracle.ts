@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import type { Schematic } from '../../talos/schematic/schematic.ts';
 import { buildGo } from './build-go.ts';
 
-/** The Talos releases whose machinery judges our keys: the newest of each minor that the Go proxy has. */
+/** The Talos releases whose machinery checks our secrets: the latest patch of each minor on the Go proxy. */
 export const pkiOracleVersions = [
   { talos: 'v1.11.6', modfile: 'go-1.11.mod', tags: '' },
   { talos: 'v1.12.7', modfile: 'go-1.12.mod', tags: '' },
@@ -58,7 +58,7 @@ export type PkiOracle = (request: PkiRequest) => Promise<PkiAnswer>;
 
 const run = promisify(execFile);
 
-/** Talos' own code of this release, with age and the encoder of Image Factory; one request a process. */
+/** Builds the oracle for a Talos release, with age and the Image Factory encoder. One process per request. */
 export async function pkiOracle({ modfile, tags }: (typeof pkiOracleVersions)[number]): Promise<PkiOracle> {
   const binary = await buildGo('pki-oracle', { modfile, tags });
   return async (request) => {

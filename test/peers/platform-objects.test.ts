@@ -45,7 +45,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-/** The plural names of a group, as the server has them, and whether they are of a namespace. */
+/** The plural resource names of an API group as the server lists them, and whether they are namespaced. */
 async function resourceOf({ apiVersion, kind }: KubeObject) {
   const root = `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}`;
   const answer = JSON.parse(await transport.send({ method: 'GET', path: root, what: `list ${apiVersion}` })) as {
@@ -56,7 +56,7 @@ async function resourceOf({ apiVersion, kind }: KubeObject) {
   return { root, ...found };
 }
 
-/** What the API server says of an object that has a field too many, or a wrong one; nothing is kept. */
+/** Applies an object as a strict dry run, and returns the API server's complaint about any unknown or invalid field. */
 async function refusalOf(object: KubeObject): Promise<string | undefined> {
   const { root, name, namespaced } = await resourceOf(object);
   const { namespace = 'default' } = object.metadata;
@@ -77,7 +77,7 @@ async function refusalOf(object: KubeObject): Promise<string | undefined> {
 }
 
 describe('the real kube-apiserver', { timeout: 300_000 }, () => {
-  /** Most objects are the same however many nodes there are, and are asked about once. */
+  /** Most objects do not depend on the node count, and are checked only once. */
   const asked = new Set<string>();
   const isNew = (object: KubeObject) => {
     const text = JSON.stringify(object);
@@ -87,7 +87,7 @@ describe('the real kube-apiserver', { timeout: 300_000 }, () => {
   };
 
   it.each([1, 2, 3, 5])(
-    'accepts every object of platform, tenants and services, to the last field, for %i nodes',
+    'accepts every field of all platform, tenant and service objects for %i nodes',
     async (nodes) => {
       const rack = { ...rackWith(everything, nodes), nodeAgent: 'registry.lab/node-agent:1' };
       const layers = platformLayers(rack);
@@ -100,12 +100,12 @@ describe('the real kube-apiserver', { timeout: 300_000 }, () => {
         ...everyOrder(rack),
         ...(await renderEveryOrder(rack)),
       ];
-      // A dry run makes no namespace that others could lie in.
+      // A dry run does not create the namespaces that other objects need.
       for (const one of objects.filter(({ kind }) => kind === 'Namespace')) await client.apply(one);
       for (const name of new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))) {
         await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
       }
-      // One by one: asked all at once, a busy machine answers the last too late.
+      // Sent in sequence: in parallel, the last requests time out on a busy machine.
       const refused: (string | undefined)[] = [];
       for (const one of objects.filter(isNew)) refused.push(await refusalOf(one));
       expect(refused.filter((one) => one !== undefined)).toEqual([]);
@@ -113,7 +113,7 @@ describe('the real kube-apiserver', { timeout: 300_000 }, () => {
     },
   );
 
-  it('would refuse a field that it does not know', async () => {
+  it('rejects an unknown field', async () => {
     const metadata = { name: 'a', namespace: 'default' };
     const odd = { apiVersion: 'metallb.io/v1beta1', kind: 'IPAddressPool', metadata, spec: { addreses: [] } };
     expect(await refusalOf(odd)).toMatch(/addreses/);

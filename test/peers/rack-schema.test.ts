@@ -8,7 +8,9 @@ import { pythonWith } from './python-with.ts';
 
 type Tree = Record<string, unknown>;
 
-/** Where a validator that is not ours (Python's jsonschema) finds each of these rack files wrong; empty when it takes it. */
+/**
+ * Validates rack files with Python's jsonschema, and returns the error paths of each. They are empty for a valid file.
+ */
 function judge(rackFiles: readonly unknown[]): readonly (readonly string[])[] {
   const script = `
 import json, sys
@@ -25,12 +27,12 @@ json.dump([sorted({error.json_path for error in validator.iter_errors(one)}) for
 const example = (name: string) =>
   parse(readFileSync(join(import.meta.dirname, '../../examples', name, 'rack.yaml'), 'utf8')) as Tree;
 
-describe('the JSON Schema of the rack file, to a foreign validator', () => {
-  it('is a schema, and takes the examples', () => {
+describe('the JSON Schema of the rack file, with an independent validator', () => {
+  it('is a valid schema and accepts the examples', () => {
     expect(judge([example('three-nodes'), example('storage-rack')])).toEqual([[], []]);
   });
 
-  it('finds what is wrong where it is', () => {
+  it('reports errors at the right path', () => {
     const change = (edit: (rack: Tree) => void) => {
       const rack = example('storage-rack');
       edit(rack);

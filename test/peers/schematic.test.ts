@@ -4,7 +4,7 @@ import type { Schematic } from '../../talos/schematic/schematic.ts';
 import { renderSchematic } from '../../talos/schematic/schematic-id.ts';
 import { type PkiOracle, pkiOracle, pkiOracleVersions } from './pki-oracle.ts';
 
-/** Made of what YAML treats in a way of its own. */
+/** Built from characters that are special in YAML. */
 const tricky = fc
   .array(
     fc.oneof(
@@ -108,7 +108,7 @@ const schematics = fc.record(
   { requiredKeys: [] },
 ) as fc.Arbitrary<Schematic>;
 
-/** Texts around every rule by which go-yaml tells a string from something else. */
+/** Edge cases for every rule by which go-yaml distinguishes strings from other types. */
 const words =
   '~ null Null nULL true TRUE tRUE y Y n yes on ON oN off << = .inf .Inf .INF .iNF +.inf -.INF .nan .NaN .NAN .Nan . .. ... ' +
   '.... --- -- 0 -0 +0 00 08 0777 -0777 0o17 0o18 -0o17 0o-7 0o+7 -0o-7 0O7 0b101 0b12 -0b1 0b-1 0b+1 +0b1 0B1 0x1F 0X1f ' +
@@ -134,7 +134,7 @@ describe('renderSchematic', () => {
     ask = await pkiOracle(pkiOracleVersions[2]);
   });
 
-  it('writes each text as go-yaml does', async () => {
+  it('encodes each string as go-yaml does', async () => {
     const asked = scalars.map(
       (value): Schematic => ({ customization: { extraKernelArgs: [value], meta: [{ key: 1, value }] } }),
     );
@@ -145,7 +145,7 @@ describe('renderSchematic', () => {
     }
   });
 
-  it('writes every schematic as the encoder of Image Factory does', async () => {
+  it('encodes every schematic as Image Factory does', async () => {
     const asked = fc.sample(schematics, 3000);
     const answer = await ask({ schematics: asked });
     for (const [at, schematic] of asked.entries()) {

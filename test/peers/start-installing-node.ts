@@ -5,13 +5,14 @@ import { buildGo } from './build-go.ts';
 import type { Heard } from './start-talos-node.ts';
 
 export interface InstallingNode {
-  /** Ends it, and gives every request that it got, in order. */
+  /** Stops the node, and returns every request that it received, in order. */
   stop(): Promise<readonly Heard[]>;
 }
 
 /**
- * The Go node on port 50000 of a loopback address: it waits in maintenance mode, takes a config that Talos' own code finds
- * valid, comes back with a certificate of the config's authority and lets only that authority's clients in.
+ * Starts the Go node on port 50000 of a loopback address. It waits in maintenance mode, accepts a config that Talos'
+ * own code validates, and restarts with a certificate from the config's CA. After that it accepts only clients of that
+ * CA.
  */
 export async function startInstallingNode(address: string): Promise<InstallingNode> {
   const child = spawn(await buildGo('talos-node'), { stdio: ['pipe', 'pipe', 'inherit'] });

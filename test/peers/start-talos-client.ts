@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { buildGo } from './build-go.ts';
 
-/** The releases of Talos' own client; the newest that Go's proxy gives of each minor. */
+/** The releases of the official Talos client: the latest patch of each minor on the Go proxy. */
 export const talosClientReleases = [
   { release: '1.11.6', modfile: 'go-1.11.mod', tags: 'old' },
   { release: '1.12.7', modfile: 'go-1.12.mod', tags: 'old' },
@@ -18,7 +18,7 @@ export interface Question {
   readonly asked?: object;
 }
 
-/** What Go saw; with a code when the call failed. */
+/** The result of a call in the Go client. `code` is set if the call failed. */
 export interface Seen {
   readonly saw?: unknown;
   readonly code?: string;
@@ -26,16 +26,19 @@ export interface Seen {
 }
 
 export interface GoClient {
-  /** One question after the other. */
+  /** Calls must not overlap. */
   ask(call: string, more?: Omit<Question, 'call'>): Promise<Seen>;
   close(): Promise<void>;
 }
 
-/** Compiles it, which may take minutes the first time: belongs into a hook. */
+/** Compiles the client. The first build can take minutes, so call this in a hook. */
 export const buildTalosClient = ({ modfile, tags }: (typeof talosClientReleases)[number]): Promise<string> =>
   buildGo('talos-client', { modfile, tags });
 
-/** Talos' own client of this release, connected to one node; without a talosconfig to one in maintenance mode. */
+/**
+ * Starts the official Talos client of this release, connected to one node. Without a talosconfig it connects in
+ * maintenance mode.
+ */
 export async function startTalosClient(
   release: (typeof talosClientReleases)[number],
   target: { readonly endpoint: string; readonly talosconfig?: string },
@@ -50,7 +53,7 @@ export async function startTalosClient(
     async ask(call, more = {}) {
       send({ call, ...more });
       const { value, done } = await lines.next();
-      if (done === true) throw new Error(`the client ended at ${call}`);
+      if (done === true) throw new Error(`the client exited during ${call}`);
       return JSON.parse(value) as Seen;
     },
     async close() {

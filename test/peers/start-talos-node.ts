@@ -8,33 +8,36 @@ import { VirtualClock } from '../fakes/virtual-clock.ts';
 import { buildGo } from './build-go.ts';
 
 export const portsAt = (now: () => Date) => ({ clock: Object.assign(new VirtualClock(), { now }), random: trueRandom });
-/** TLS judges certificates by the real time. */
+/** TLS validates certificates against the real time. */
 export const ports = portsAt(() => new Date());
 export const address = '127.0.0.1';
 
-/** A request as Go has understood it. */
+/** A request as the Go node decoded it. */
 export interface Heard {
   readonly call: string;
-  /** What the caller said where to pass it on. */
+  /** The nodes to which the caller asked to proxy it. */
   readonly node?: readonly string[];
-  /** In the JSON form of protobuf: 64 bits and bytes are strings, defaults are absent. */
+  /** In protobuf JSON form: 64-bit integers and bytes are strings, and defaults are omitted. */
   readonly request: unknown;
-  /** Told at the end, of each upload whose sender said that this was all. */
+  /** Reported at the end, for each upload that its sender completed. */
   readonly isWhole?: true;
 }
 
 export interface Node {
   readonly port: number;
-  /** Of its certificate, as Talos' own code renders it. */
+  /** The fingerprint of its certificate, as Talos' own code formats it. */
   readonly fingerprint: string;
-  /** The next request that it got, also one that it will get. */
+  /** Resolves with the next request, and waits for one if necessary. */
   heard(): Promise<Heard>;
   order(order: { create: string } | { destroy: string } | { reboot: true }): void;
-  /** Ends it, and gives what it had to tell and nobody has heard. */
+  /** Stops the node, and returns the requests that were not read yet. */
   stop(): Promise<readonly Heard[]>;
 }
 
-/** The Go node on loopback; configured: with an authority of its clients. Its certificate lives for a day. */
+/**
+ * Starts the Go node on loopback. If `isConfigured`, it requires client certificates. Its own certificate is valid for
+ * a day.
+ */
 export async function startTalosNode(
   authority: CertificateAndKey,
   isConfigured: boolean,

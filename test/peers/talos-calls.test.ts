@@ -14,7 +14,7 @@ const bytes = async function* (...pieces: string[]) {
   for (const piece of pieces) yield Buffer.from(piece);
 };
 
-describe("every call of our client, understood by Talos' own stubs and understood by us in return", () => {
+describe('every call of our client, round-tripped through the Talos stubs', () => {
   let node: Node;
   const lastYear = portsAt(() => new Date(Date.now() - 400 * 86_400_000));
   let authority: CertificateAndKey;
@@ -32,7 +32,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     await node.stop();
   });
 
-  /** What comes of a call, and what Go has understood of it. */
+  /** The result of a call, and the request as Go decoded it. */
   const both = async <T>(call: Promise<T>) => {
     const [outcome, { call: path, request }] = await Promise.all([
       call.catch((fault: unknown) => (fault as { code: string }).code),
@@ -82,11 +82,11 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     expect(await both(client.etcdDowngrade({ step: 'cancel' }))).toEqual(['EtcdDowngradeCancel', {}, '3.6']);
   });
 
-  it('an enum value of a later version, which is a fault with a name', async () => {
+  it('an enum value of a later version gives a named fault', async () => {
     expect(await both(client.etcdDisarmAlarms())).toEqual(['EtcdAlarmDisarm', {}, 'talos/garbled']);
   });
 
-  it('snapshots of etcd, down and up', async () => {
+  it('etcd snapshot download and upload', async () => {
     expect(text(await Array.fromAsync(client.etcdSnapshot()))).toBe('snapshot');
     await node.heard();
     await client.etcdRecover(bytes('snap', 'shot'));
@@ -101,8 +101,8 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     ]);
   });
 
-  it('a snapshot that cannot be read on our side, which is not sent as if it were whole', async () => {
-    // A call that is given up may never reach the node, so the test waits for nothing of it but what is left at the end.
+  it('a snapshot that cannot be read locally is not uploaded as complete', async () => {
+    // A cancelled call may never reach the node, so the test checks only what was received by the end.
     const told = async (pieces: AsyncIterable<Uint8Array>) => {
       const other = await startTalosNode(authority, true);
       const sender = connectTalos({ address, port: other.port, keys });
@@ -122,7 +122,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     expect(await told(bytes('snap'))).toEqual({ outcome: 'sent', ends: 1 });
   });
 
-  it('config, keys, meta', async () => {
+  it('config, credentials and META', async () => {
     const tried = client.applyConfiguration({
       config: '---\nversion: v1alpha1\nmachine: {}\n',
       mode: 'TRY',
@@ -142,7 +142,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     expect(await both(client.metaDelete(12))).toEqual(['MetaDelete', { key: 12 }, undefined]);
   });
 
-  it('reboot, shutdown, reset, rollback, the old upgrade', async () => {
+  it('reboot, shutdown, reset, rollback and the legacy upgrade', async () => {
     expect(await both(client.reboot('FORCE'))).toEqual(['Reboot', { mode: 'FORCE' }, 'reboot']);
     expect(await both(client.shutdown({ withoutDrain: true }))).toEqual(['Shutdown', { force: true }, 'shutdown']);
     const reset = { graceful: true, reboot: true, wipe: 'SYSTEM_DISK', partitions: ['EPHEMERAL'] } as const;
@@ -196,7 +196,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     ]);
   });
 
-  it('the new install and upgrade, of which only the exit code tells how they ended', async () => {
+  it('lifecycle install and upgrade, whose result is only in the exit code', async () => {
     const lines: string[] = [];
     const onLine = (line: string) => void lines.push(line);
     const from = 'system';
@@ -225,7 +225,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     ]);
   });
 
-  it('files and logs, also cut off in the middle or with an error inside the stream', async () => {
+  it('files and logs, including truncated streams and in-stream errors', async () => {
     const path = (wanted: string) => both(Array.fromAsync(client.readFile(wanted)).then(text));
     expect(await path('/x')).toEqual(['Read', { path: '/x' }, 'begin end']);
     expect(await both(Array.fromAsync(client.readFile('/large')).then((pieces) => pieces[1]!.length))).toEqual([
@@ -321,7 +321,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     expect(messages).toEqual(Array(2).fill('waiting for etcd to be healthy: OK'));
   });
 
-  it('events, without the hello and without kinds that nobody knows', async () => {
+  it('events, skipping the hello and unknown types', async () => {
     const events = Array.fromAsync(client.events({ past: 'all', after: 'b9', actorId: 'actor' }));
     const [path, request, told] = await both(events);
     expect([path, request]).toEqual(['Events', { tailEvents: -1, tailId: 'b9', withActorId: 'actor' }]);
@@ -345,7 +345,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     ]);
   });
 
-  it('calls through several endpoints, of which the first is gone, and the error of a node inside an OK answer', async () => {
+  it('failover from a dead endpoint, and a node error inside an OK response', async () => {
     const via = [
       { address, port: 1 },
       { address, port: node.port },
@@ -363,7 +363,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     routed.close();
   });
 
-  it('keys that have expired, and a machine whose certificate has', async () => {
+  it('expired client and server certificates', async () => {
     const old = await createAdminKeys({ osCa: authority }, lastYear);
     const late = connectTalos({ address, port: node.port, keys: old });
     await expect(late.version()).rejects.toMatchObject({ code: 'talos/keys-expired', kind: 'environment' });
@@ -378,7 +378,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     await asleep.stop();
   });
 
-  it('watches, from what is there to what changes, and across a reboot', async () => {
+  it('watches: initial contents, changes, and reconnection after a reboot', async () => {
     const kind = { namespace: 'runtime', type: 'Disks.block.talos.dev' };
     const one = client.cosiWatch({ ...kind, id: 'nobody' });
     expect((await one.next()).value).toEqual({ type: 'destroyed', id: 'nobody' });
@@ -398,7 +398,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
       const told: string[] = [];
       while (told.length < count) {
         const { value } = await followed.next();
-        // While it boots, one try after the other fails.
+        // Connection attempts fail while it boots.
         if (value !== undefined && !(value.type === 'interrupted' && told.at(-1) === 'interrupted'))
           told.push(brief(value));
       }
@@ -423,7 +423,7 @@ describe("every call of our client, understood by Talos' own stubs and understoo
     expect((await followed.next()).done).toBe(true);
   });
 
-  it('a pinned machine in maintenance mode, and nobody else', async () => {
+  it('a pinned certificate in maintenance mode accepts only that machine', async () => {
     const stranger = await createAuthority({ kind: 'ed25519' }, ports);
     const [right, wrong] = await Promise.all([startTalosNode(authority, false), startTalosNode(stranger, false)]);
     const at = { address, port: right.port };

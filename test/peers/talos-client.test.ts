@@ -10,7 +10,7 @@ import {
   talosClientReleases,
 } from './start-talos-client.ts';
 
-/** What Go saw of a call that worked. */
+/** The result of a successful call. */
 const saw = ({ saw: value, code, message }: Seen): unknown => {
   if (code !== undefined) throw new Error(`${code}: ${message ?? ''}`);
   return value;
@@ -30,7 +30,7 @@ interface SeenResource {
 
 const talosVersions = { '1.11.6': 'v1.11.6', '1.12.7': 'v1.12.11', '1.13.9': 'v1.13.9', '1.14.1': 'v1.14.1' };
 
-describe.each(talosClientReleases)("Talos' own client $release on simulated nodes of its minor", (release) => {
+describe.each(talosClientReleases)('the official Talos client $release on simulated nodes of the same minor', (release) => {
   const talosVersion = talosVersions[release.release];
   const minor = Number(talosVersion.split('.')[1]);
   const isNew = minor >= 13;
@@ -68,7 +68,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     });
   const isRunning = ({ spec }: SeenResource) => spec['stage'] === 'running';
 
-  it('in maintenance mode: hardware from protobuf, nothing sensitive, what this release offers strangers', async () => {
+  it('in maintenance mode: reads hardware as protobuf, nothing sensitive, and only what this release allows without a certificate', async () => {
     config = await lab.config('cp-1');
     const stranger = await connect(lab.leased('cp-1'), false);
     expect(saw(await stranger.ask('list', { asked: disks }))).toMatchObject([
@@ -116,7 +116,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     expect(staged.code).toBe(isNew ? undefined : 'Unimplemented');
   });
 
-  it('installs, waits for its bootstrap, is bootstrapped once, and others join', async () => {
+  it('installs a node, bootstraps it once, and other nodes join', async () => {
     const stranger = await connect(lab.leased('cp-1'), false);
     const applied = saw(await stranger.ask('apply', { asked: { config, mode: 'AUTO' } })) as Reply<object>;
     expect(applied.messages).toEqual([isNew ? { mode: 'NO_REBOOT' } : { mode: 'AUTO' }]);
@@ -140,7 +140,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
       ({ messages: [first] }) => first?.members.filter(({ isLearner }) => isLearner !== true).length === 3,
     );
     expect(messages[0]?.members.map(({ hostname }) => hostname).sort()).toEqual(['cp-1', 'cp-2', 'cp-3']);
-    // Ids use all 64 bits.
+    // Member IDs use all 64 bits.
     expect(messages[0]?.members.some(({ id }) => BigInt(id) > 2n ** 53n)).toBe(true);
     await until(talos, 'get', isRunning, status);
     expect(saw(await talos.ask('files', { asked: { root: '/var/lib/etcd', recurse: true } }))).toContain(
@@ -149,14 +149,14 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     expect(saw(await talos.ask('kubeconfig'))).toMatch(/^apiVersion: v1\nkind: Config\n[^]*admin@lab/);
   });
 
-  it('passes calls on: to one, to several with an envelope of each, and from a worker never', async () => {
+  it('proxies calls to one node, or to several with metadata for each, but never from a worker', async () => {
     const talos = await connect(lab.address('cp-1'));
     const [second, worker] = [lab.address('cp-2'), lab.address('node-1')];
     await lab.eventually(async () => saw(await talos.ask('version', { node: worker })));
     const one = saw(await talos.ask('version', { node: second })) as Reply<{ metadata?: unknown }>;
     expect(one.messages[0]?.metadata).toBeUndefined();
     const several = await talos.ask('version', { nodes: [second, worker, '127.96.2.99'] });
-    // The client makes an error of what it finds in the envelopes, and gives what the others said.
+    // The client turns errors in the metadata into an error, and returns the responses of the other nodes.
     expect(several).toMatchObject({
       code: 'Unavailable',
       saw: { messages: [{ metadata: { hostname: second } }, { metadata: { hostname: worker } }] },
@@ -173,7 +173,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     expect((await onWorker.ask('bootstrap')).code).toBe(isNew ? 'Unimplemented' : 'FailedPrecondition');
   });
 
-  it('finds resources by the names that an operator types, and hears the events of another node', async () => {
+  it('resolves resource aliases, and streams the events of another node', async () => {
     const talos = await connect(lab.address('cp-1'));
     const resolved = await Promise.all(
       ['disks', 'machinestatus', 'meta', 'rd'].map(async (type) =>
@@ -186,12 +186,12 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
       'runtime MetaKeys.runtime.talos.dev',
       'meta ResourceDefinitions.meta.cosi.dev',
     ]);
-    // The client takes one greeting, and each node sends its own.
+    // The client consumes one hello, but each node sends its own.
     const nodes = [lab.address('cp-2')];
     expect(saw(await talos.ask('events', { nodes, asked: { tail: -1, count: 4 } }))).toHaveLength(4);
   });
 
-  it('etcd, files, logs, meta, keys and disks', async () => {
+  it('etcd, files, logs, META, credentials and disks', async () => {
     const talos = await connect(lab.address('cp-1'));
     expect(saw(await talos.ask('etcdStatus'))).toMatchObject({ messages: [{ memberStatus: { raftTerm: '2' } }] });
     expect(await talos.ask('etcdAlarms')).toMatchObject({ saw: { messages: [{}] } });
@@ -228,7 +228,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     expect(reboot.code).toBe(minor >= 14 ? 'Unimplemented' : undefined);
   });
 
-  it('follows a reboot by the events of the call that asked for it', async () => {
+  it('tracks a reboot by the events of the call that requested it', async () => {
     const talos = await connect(lab.address('cp-2'));
     const boot = { path: '/proc/sys/kernel/random/boot_id' };
     const before = saw(await talos.ask('read', { asked: boot }));
@@ -246,7 +246,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     await until(talos, 'get', isRunning, status);
   });
 
-  it('upgrades in the way of its release, and falls back when the new system does not come up', async () => {
+  it('upgrades with the API of its release, and rolls back if the new version does not boot', async () => {
     const next = `${talosVersion.replace(/\.\d+$/, '')}.99`;
     const upgrade = async (name: string) => {
       const talos = await connect(lab.address(name));
@@ -292,7 +292,7 @@ describe.each(talosClientReleases)("Talos' own client $release on simulated node
     await until(unlucky, 'get', isRunning, status);
   });
 
-  it('resets: a control plane leaves etcd and is in maintenance mode again', async () => {
+  it('resets a control plane, which leaves etcd and returns to maintenance mode', async () => {
     const talos = await connect(lab.address('cp-3'));
     const asked = {
       graceful: true,

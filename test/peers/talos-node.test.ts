@@ -101,7 +101,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     ]);
   });
 
-  it('tells at every attempt that a machine is configured, and whose it is', async () => {
+  it('detects on every attempt that a machine is configured, and for which cluster', async () => {
     const { port } = configured;
     for (let attempt = 0; attempt < 20; attempt++) {
       await expect(observeTalos({ address, port })).rejects.toMatchObject({ code: 'talos/configured-by-others' });
@@ -112,7 +112,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     expect(await observeTalos({ address, port, keys })).toMatchObject({ mode: 'configured', version: 'v1.13.9' });
   });
 
-  it('calls every method with messages that Go understands, and understands its answers', async () => {
+  it('calls every method with messages that Go decodes, and decodes its responses', async () => {
     const client = connectTalos({ address, port: configured.port, keys });
     try {
       expect(await client.version()).toEqual({ tag: 'v1.13.9', arch: 'amd64', platform: 'metal' });
@@ -137,7 +137,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     }
   });
 
-  it('reads what runs on a machine: services, static pods by what their kubelet says, and diagnostics', async () => {
+  it('reads services, static pod statuses and diagnostics', async () => {
     const client = connectTalos({ address, port: configured.port, keys });
     const { services, staticPods, diagnostics } = await readVitals(client).finally(() => client.close());
     expect(services).toEqual([
@@ -156,7 +156,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     ]);
   });
 
-  it('applies a config, and hides its secrets when Talos quotes it in a refusal', async () => {
+  it('applies a config, and redacts secrets that Talos quotes in an error', async () => {
     const client = connectTalos({ address, port: maintenance.port });
     const config = renderMachineConfig(exampleRequest('worker'));
     try {

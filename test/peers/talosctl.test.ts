@@ -15,7 +15,7 @@ let program = '';
 let folder = '';
 let lab: Lab;
 
-/** Runs a command on a node, and throws with its words when it fails. */
+/** Runs a command against a node, and throws with its output if it fails. */
 const ask = (name: string, ...argv: readonly string[]) =>
   run(program, [...argv, '--talosconfig', join(folder, 'talosconfig'), '-n', lab.address(name)], {
     env: { HOME: folder, PATH: '' },
@@ -53,11 +53,11 @@ it.each<[string, RegExp]>([
   ['get disks', /nvme0n1/],
   ['services', /etcd +Running +OK/],
   ['etcd status', /3\.6/],
-])('talosctl %s shows what it shows of a real machine', async (command, shown) => {
+])('talosctl %s prints the same as for a real machine', async (command, shown) => {
   expect(await talosctl('cp-1', ...command.split(' '))).toMatch(shown);
 });
 
-it('talosctl upgrade brings a node to another Talos: written, emptied, booted and opened again', async () => {
+it('talosctl upgrade installs, drains, reboots and uncordons a node', async () => {
   const kube = connectKube(await talosctl('cp-1', 'kubeconfig', '-'));
   const metadata = { name: 'web', namespace: 'default' };
   await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: 'node-1' } });

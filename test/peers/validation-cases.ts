@@ -24,7 +24,7 @@ cluster:
   token: abcdef.0123456789abcdef
 ${role === 'controlplane' ? `  etcd: {ca: {crt: ${pem}, key: ${pem}}}\n  secretboxEncryptionSecret: a-secret\n` : ''}`;
 
-/** Sets values, by path, of the document of a kind; undefined deletes. A document that is not there is added. */
+/** Sets values by path in the document of a kind; `undefined` deletes. A missing document is added. */
 interface Change {
   readonly of?: string;
   readonly name?: string;
@@ -68,7 +68,7 @@ const nodeNames = [
   { a: 'x'.repeat(64) },
 ];
 
-/** What an operator may get right or wrong, one at a time. */
+/** Valid and invalid edits that an operator might make, one at a time. */
 const changes: readonly Change[] = [
   { set: {} },
   ...texts('machine', [undefined, {}]),
@@ -201,7 +201,7 @@ export interface ValidationCase {
   readonly made: readonly Change[];
 }
 
-/** A good config with up to three changes. */
+/** A valid config with up to three changes. */
 export const validationCases: fc.Arbitrary<ValidationCase> = fc
   .record({
     role: fc.constantFrom('controlplane', 'worker'),
@@ -209,7 +209,7 @@ export const validationCases: fc.Arbitrary<ValidationCase> = fc
   })
   .map(({ role, made }) => ({ yaml: withChanges(role, made), made }));
 
-/** Each change alone, on both types of machine. */
+/** Each change on its own, for both machine types. */
 export const singleChanges: readonly ValidationCase[] = (['controlplane', 'worker'] as const).flatMap((role) =>
   changes.map((change) => ({ yaml: withChanges(role, [change]), made: [change] })),
 );

@@ -26,12 +26,12 @@ describe.each(patchOracles)('Talos $talos', (version) => {
     return seen;
   };
 
-  it('takes and refuses the same single changes of a good config as we do', async () => {
+  it('accepts and rejects the same single changes to a valid config as Rackwright', async () => {
     const seen = await compare(singleChanges);
     expect(Math.min(seen.taken, seen.refused)).toBeGreaterThan(60);
   });
 
-  it('takes and refuses the same combinations of them', async () => {
+  it('accepts and rejects the same combinations of changes', async () => {
     const seen = await compare(fc.sample(validationCases, { numRuns: 600, seed: 4 }));
     expect(Math.min(seen.taken, seen.refused)).toBeGreaterThan(60);
   });

@@ -9,18 +9,18 @@ const answers = new Map(
     .map(({ of, output }) => [of, output]),
 );
 
-/** What a program said of a device, as test/recorded/node names it. */
+/** The recorded output of a program for a device, by its key in test/recorded/node. */
 export function nodeAnswer(of: string): string {
   const output = answers.get(of);
-  if (output === undefined) throw new Error(`nobody has recorded ${of}`);
+  if (output === undefined) throw new Error(`no recording of ${of}`);
   return output;
 }
 
-/** A node that answers as the recorded one did, and on which nothing that is asked for happens. */
+/** A node that replays the recorded output. Commands that would change it have no effect. */
 export class RecordedNode implements NodeWorld {
-  /** Devices that somebody has claimed. */
+  /** Devices that are in use. */
   readonly busy = new Set<string>();
-  /** What was run to change something. */
+  /** The mutating commands that were run. */
   readonly changes: string[] = [];
   files: Readonly<Record<string, string>> = {};
 

@@ -13,7 +13,7 @@ const linesOf = <Line>(file: string) =>
 /** The body of a recorded LINSTOR response. */
 export const linstorAnswer = (name: string): unknown => linstorExchange(name).answer;
 
-/** What our reader makes of two recorded answers. */
+/** The result of parsing two recorded responses. */
 export const linstorReading = (resources: string, nodes = 'nodes-online'): StorageReading =>
   storageReading({
     nodes: nodesAnswer.parse(linstorAnswer(nodes)),
@@ -31,7 +31,10 @@ interface DrbdStatus {
   }[];
 }
 
-/** A situation of DRBD as LINSTOR would tell it with all nodes online. `number`: as in `05-link-to-one-secondary-cut`. */
+/**
+ * A recorded DRBD state as LINSTOR would report it with all nodes online. `number` is the prefix of a name such as
+ * `05-link-to-one-secondary-cut`.
+ */
 export function drbdReading(number: string): StorageReading {
   const lines = linesOf<{ name: string; nodes: Readonly<Record<string, readonly DrbdStatus[]>> }>('drbd-status.jsonl');
   const { nodes = {} } = lines.find(({ name }) => name.startsWith(`${number}-`)) ?? {};
@@ -62,7 +65,7 @@ const replicaOf = (node: string, { name, devices, connections }: DrbdStatus): Re
   })),
 });
 
-/** What `drbdsetup events2` printed in such a situation, by node. */
+/** The output of `drbdsetup events2` in a recorded state, by node. */
 export function drbdEvents(number: string): ReadonlyMap<string, string> {
   const lines = linesOf<{ name: string; nodes: Readonly<Record<string, readonly string[]>> }>('drbd-events.jsonl');
   const found = lines.find(({ name }) => name.startsWith(`${number}-`));

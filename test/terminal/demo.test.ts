@@ -5,7 +5,7 @@ import { Site } from './site.ts';
 let site: Site | undefined;
 afterEach(() => site?.close());
 
-it('the demo asks who sits there, stays on, and can be looked around in from a second terminal', async () => {
+it('the demo prompts the user, keeps running, and can be explored from a second terminal', async () => {
   site = await Site.open('demo');
   const one = await site.terminal('one');
   await one.runs(`'${process.execPath}' '${resolve('dist/bin/demo.js')}' --keep`);
@@ -26,13 +26,13 @@ it('the demo asks who sits there, stays on, and can be looked around in from a s
   await two.runs('grep -c server: "$KUBECONFIG"');
   await two.shows(/(^|# )1$/m);
 
-  // The run of somebody else, or the last one: its exit code is the run's.
+  // Shows another process's run, or the last one, and exits with that run's exit code.
   await two.runs('rackwright watch; echo "it was $?"');
   await two.sees(/up has ended[^]*\[3 run\]/);
   await two.presses('q');
   await two.shows(/^it was 0$/m);
 
-  // The screen that stays open: looked at, a command begun from it, and left.
+  // Opens the TUI, browses it, starts a command from it, and quits.
   await two.runs('rackwright');
   await two.sees(/> . cp-1 +ready/);
   await two.presses('Enter');

@@ -4,11 +4,11 @@ import { Site } from './site.ts';
 let site: Site | undefined;
 afterEach(() => site?.close());
 
-/** Faster than a rack, and slow enough for a person's eyes. */
+/** Faster than a real rack, but slow enough to follow on screen. */
 const speed = 4;
 const known = '--vip 127.77.0.10';
 
-it('a person discovers a network, installs what was found without powering it on again, and may mistype a name', async () => {
+it('a user discovers a network, installs the machines without rebooting them, and can correct a mistyped name', async () => {
   site = await Site.open('first');
   await site.powerOn(speed);
   const terminal = await site.terminal('one');

@@ -7,15 +7,15 @@ let site: Site | undefined;
 afterEach(() => site?.close());
 
 const nobody = 65_534;
-/** An ordinary user, who may read this checkout wherever it is. */
+/** An unprivileged user who can read this checkout wherever it is. */
 const asNobody = [
   `setpriv --reuid ${nobody} --regid ${nobody} --clear-groups --no-new-privs`,
   ...['--inh-caps', '--ambient-caps', '--bounding-set'].map((which) => `${which} -all,+dac_read_search`),
 ].join(' ');
-/** What the socket unit of packaging/systemd says, in one line. */
+/** The equivalent of the socket unit in packaging/systemd, as one command line. */
 const withSockets = 'systemd-socket-activate -d -l 0.0.0.0:67 -l 0.0.0.0:4011 -l 0.0.0.0:69 --fdname=lo:lo:lo';
 
-it('an ordinary user is told what is missing, and discovers a network with sockets that systemd made', async () => {
+it('an unprivileged user is told which permission is missing, and can discover with systemd socket activation', async () => {
   site = await Site.open('user', nobody);
   await site.powerOn(4);
   const terminal = await site.terminal('one');

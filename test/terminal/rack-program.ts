@@ -1,6 +1,6 @@
 /**
- * A small rack on loopback addresses, switched on: one empty machine, and one whose only disk held another system. Firmware
- * finds the boot server at the address and the well-known ports of the provisioning network, as in a real rack.
+ * Runs a small rack on loopback addresses: one empty machine, and one whose only disk holds another OS. As in a real
+ * rack, the firmware finds the boot server at the well-known ports of the provisioning network.
  */
 import { demoScenario } from '../../simulator/demo-rack.ts';
 import { startRack } from '../../simulator/sim-rack.ts';
@@ -12,7 +12,7 @@ const scenario = demoScenario({
 });
 const rack = await startRack({
   ...scenario,
-  // A subnet of the size of a rack.
+  // A subnet of realistic size.
   lan: { ...scenario.lan, prefixLength: 22 },
   machines: scenario.machines
     .filter(({ name }) => name === 'cp-1' || name === 'node-3')

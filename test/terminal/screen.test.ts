@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { Site } from './site.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A key shows its command line, and Enter begins that. */
+/** Presses a key, which shows its command line, and then Enter, which runs it. */
 async function begins(terminal: Terminal, key: string, line: string): Promise<void> {
   await terminal.presses(key);
   await terminal.sees(new RegExp(`rackwright ${line}\\s+enter begins it`));
@@ -22,7 +22,7 @@ it.concurrent.for([
   { columns: 80, rows: 24, hasColour: false },
   { columns: 200, rows: 50, hasColour: true },
 ])(
-  'at $columns × $rows, colour $hasColour: keys lead from an empty folder to a cluster, and a second operator pauses its upgrade',
+  'at $columns × $rows, colour $hasColour: the TUI leads from an empty folder to a cluster, and a second operator pauses its upgrade',
   { timeout: 600_000 },
   async ({ columns, rows, hasColour }, { onTestFinished }) => {
     const site = await Site.open(`screen-${columns}`);

@@ -6,10 +6,10 @@ import { runCommand } from '../firmware/run-command.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
 import { Terminal } from './terminal.ts';
 
-/** Where the boot server answers, in a network of the size of a rack. */
+/** The address of the boot server, in a subnet of realistic size. */
 const bootAddress = '127.77.0.2';
 
-/** A person's folder and terminals, in a network of their own in which every port is free. */
+/** A user's folder and terminals, in a separate network namespace in which every port is free. */
 export class Site {
   readonly directory: string;
   readonly #namespace: string;
@@ -20,12 +20,12 @@ export class Site {
     this.#namespace = namespace;
   }
 
-  /** `owner`: the user whose folder it is. */
+  /** `owner` is the uid that owns the folder. */
   static async open(name: string, owner = 0): Promise<Site> {
     const site = new Site(await mkdtemp(join(tmpdir(), `rackwright-${name}-`)), `t-${process.pid}-${name}`);
     await runCommand('ip', ['netns', 'add', site.#namespace]);
     await site.#ip('link set lo up');
-    // The command as it is set up, and not as it lies in the checkout.
+    // Tests the installed command, not the checkout.
     await setUp({ prefix: site.directory, build: 'terminal' });
     await writeFile(join(site.directory, 'metal-amd64-uki.efi'), Buffer.alloc(400_000, 'UKI'));
     await copyFile(resolve('simulator/flux-install.yaml'), join(site.directory, 'flux-install.yaml'));
@@ -33,9 +33,9 @@ export class Site {
     return site;
   }
 
-  /** Two simulated machines that power on, and ask the well-known ports for something to boot. */
+  /** Powers on two simulated machines, which network-boot from the well-known ports. */
   async powerOn(speed: number, disks = 1): Promise<void> {
-    // The address in the rack's network is the first of the interface, as on a card of its own.
+    // The rack network's address must be the first on the interface, as on a dedicated NIC.
     await this.#ip('address delete 127.0.0.1/8 dev lo');
     await this.#ip(`address add ${bootAddress}/22 dev lo`);
     await this.#ip('address add 127.0.0.1/8 dev lo');

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { runCommand } from '../firmware/run-command.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
 
-/** A terminal of 80 columns and 24 rows with a shell in it, as a person has it: keys go in, and the screen can be read. */
+/** An 80×24 terminal that runs a shell. Tests send it keys and read its screen. */
 export class Terminal {
   readonly #socket: string;
   readonly #changes: RunningProgram;
-  /** Where what was typed last ends, in all that the terminal has shown. */
+  /** The offset in the scrollback at which the last typed line ends. */
   #since = 0;
 
   private constructor(socket: string, changes: RunningProgram) {
@@ -14,11 +14,12 @@ export class Terminal {
     this.#changes = changes;
   }
 
-  /** `inside`: the program and arguments that start something in the place of the terminal, such as a network namespace. */
+  /** `inside` is a command prefix for the terminal, for example to enter a network namespace. */
   static async open(options: { directory: string; name: string; inside: readonly string[] }): Promise<Terminal> {
     const { directory, name, inside } = options;
     const socket = join(directory, `${name}.tmux`);
-    // A client in control mode is told of each change. Its end, also by a killed test, takes the terminal with it.
+    // A control mode client is notified of each change. When it exits, even because the test was killed, the terminal
+    // closes too.
     const tmux = ['tmux', '-f', '/dev/null', '-S', socket, '-C', 'new-session', '-c', directory, 'sh'];
     const ending = [';', 'set-option', '-g', 'destroy-unattached', 'on'];
     const changes = new RunningProgram('setpriv', ['--pdeathsig', 'KILL', ...inside, ...tmux, ...ending]);
@@ -26,7 +27,7 @@ export class Terminal {
     return new Terminal(socket, changes);
   }
 
-  /** Types a line, and Enter. What is waited for next is what comes after it. */
+  /** Types a line and presses Enter. Later waits match only the output after it. */
   async types(line: string): Promise<void> {
     await this.#tmux('send-keys', '-l', line);
     const echoed = await this.#screenWith((text) => text.includes(line), `the typed ${line}`, 20_000);
@@ -34,7 +35,7 @@ export class Terminal {
     await this.#tmux('send-keys', 'Enter');
   }
 
-  /** Types a command line as soon as the shell waits for one: a run that is still ending would take the keys. */
+  /** Waits for the shell prompt, then types a command line. A command that is still exiting would swallow the keys. */
   async runs(line: string): Promise<void> {
     await this.sees(/(^|\n)[#$] *\n*$/);
     await this.types(line);
@@ -44,12 +45,12 @@ export class Terminal {
     await this.#tmux('resize-window', '-x', String(columns), '-y', String(rows));
   }
 
-  /** Whether anything that is seen right now has a colour. */
+  /** Whether anything on the screen is coloured. */
   async hasColour(): Promise<boolean> {
     return /\[(\d+;)*(3[0-8]|9[0-7])[;m]/.test(await this.#tmux('capture-pane', '-p', '-e'));
   }
 
-  /** Types a line and Enter as soon as the last line that is seen asks for it. */
+  /** Waits until the last line on the screen matches the question, then types a line and presses Enter. */
   async answers(question: RegExp, line = ''): Promise<void> {
     await this.sees(new RegExp(`${question.source}.*\\n*$`), 150_000);
     await this.#tmux('send-keys', '-l', `${line}\r`);
@@ -60,12 +61,12 @@ export class Terminal {
     await this.#tmux('send-keys', key);
   }
 
-  /** Resolves with what a person sees right now, as soon as `wanted` is in it: for programs that have the whole screen. */
+  /** Resolves with the visible screen once it matches `wanted`. For full-screen programs. */
   sees(wanted: RegExp, withinMillis = 60_000): Promise<string> {
     return this.#until([], (text) => wanted.test(text), String(wanted), withinMillis);
   }
 
-  /** Resolves with all that stands there since the last line was typed, as soon as `wanted` is in it. */
+  /** Resolves with the output since the last typed line once it matches `wanted`. */
   shows(wanted: RegExp, withinMillis = 150_000): Promise<string> {
     return this.#screenWith((text) => wanted.test(text), String(wanted), withinMillis);
   }

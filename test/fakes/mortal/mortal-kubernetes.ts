@@ -4,11 +4,11 @@ import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import { storageCluster } from '../storage-cluster.ts';
 import type { MortalMachines } from './mortal-machines.ts';
 
-/** Nodes without pods: whoever runs with a config registers at once. */
+/** A fake Kubernetes with nodes but no pods. A running machine with a config registers immediately. */
 export class MortalKubernetes {
   readonly linstor: SimLinstor;
   readonly client: KubeClient;
-  /** What it has beside its nodes. */
+  /** Its objects other than nodes. */
   readonly objects: KubeObject[] = [];
   readonly #specs = new Map<string, unknown>();
   readonly #machines: MortalMachines;

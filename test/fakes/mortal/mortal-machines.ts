@@ -9,17 +9,20 @@ import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 
 export interface MortalMachine {
   readonly mac: MacAddress;
-  /** Its address while it has no config. */
+  /** Its DHCP address while it has no config. */
   readonly leased: string;
   isOn: boolean;
   boots: number;
   wipes: number;
   config?: MachineSpec | undefined;
-  /** What its data say, also when etcd has removed it. */
+  /** The etcd member in its data directory, even after etcd has removed it. */
   member?: EtcdMember | undefined;
 }
 
-/** Machines without firmware and sockets, around the simulated etcd: they boot at once, and of two with one address the older answers. */
+/**
+ * Fake machines around the simulated etcd, without firmware or sockets. They boot instantly. If two share an address,
+ * the older one answers.
+ */
 export class MortalMachines {
   readonly all: MortalMachine[] = [];
   readonly etcd = new EtcdCluster('', seededRandom('mortal'));
@@ -42,7 +45,7 @@ export class MortalMachines {
     if (machine.member !== undefined) machine.member.isUp = false;
   }
 
-  /** A control plane without data joins by itself. */
+  /** A control plane without etcd data joins automatically. */
   boot(machine: MortalMachine): void {
     const { etcd } = this;
     const { config } = machine;
@@ -123,4 +126,4 @@ export class MortalMachines {
   }
 }
 
-const silence = (at: string) => talosUnreachable({ at, call: 'a call', reason: 'nobody answers' });
+const silence = (at: string) => talosUnreachable({ at, call: 'a call', reason: 'no response' });

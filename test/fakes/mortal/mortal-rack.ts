@@ -29,7 +29,7 @@ export type MortalCommand = (
   options: ResetOptions,
 ) => Promise<RunOutcome | undefined>;
 
-/** A cluster of cp-1 … and node-1 … in this process and in virtual time, with a real journal. Its backup is always fresh. */
+/** An in-process cluster of cp-1 … and node-1 …, with virtual time and a real journal. Its backup is always fresh. */
 export class MortalRack {
   readonly machines = new MortalMachines();
   readonly kubernetes: MortalKubernetes;
@@ -57,10 +57,10 @@ export class MortalRack {
     return rack;
   }
 
-  /** The one that the rack file means. */
+  /** The machine that the rack file entry refers to. */
   machine(name: string): MortalMachine {
     const machine = this.machines.all.find(({ mac }) => mac === ensureMachine(this.spec, name).mac);
-    if (machine === undefined) throw new Error(`${name} means no machine`);
+    if (machine === undefined) throw new Error(`no machine matches ${name}`);
     return machine;
   }
 
@@ -72,7 +72,7 @@ export class MortalRack {
     };
   }
 
-  /** Asks nobody. */
+  /** Installs the machine without checks or prompts. */
   async install(name: string): Promise<void> {
     const [machine, step] = [this.machine(name), installStepId(name)];
     machine.config = ensureMachine(this.spec, name);
@@ -82,7 +82,10 @@ export class MortalRack {
     await this.journal.append({ type: 'step.confirmed', step });
   }
 
-  /** With `--yes --confirm NAME`; gives the kind of its outcome or the code of its fault. `afterStep` may break it off. */
+  /**
+   * Runs a command with `--yes --confirm NAME`, and returns the outcome kind or the fault codes. `afterStep` can abort
+   * it.
+   */
   async run(
     command: MortalCommand,
     name: string,

@@ -1,7 +1,10 @@
 import { emptyDisk } from '../storage-rack.ts';
 import { MortalRack } from './mortal-rack.ts';
 
-/** Workers with a pool each, of which the first `copies` have the volume `orders`; node-1 is off. */
+/**
+ * A rack whose workers have one pool each. The first `copies` of them hold a replica of the volume `orders`. node-1 is
+ * powered off.
+ */
 export async function withDeadWorker({ copies = 3, workers = 4 } = {}): Promise<MortalRack> {
   const rack = await MortalRack.start({ controlPlanes: 1, workers, hasLinstor: true });
   const { pools, volumes } = rack.kubernetes.linstor;

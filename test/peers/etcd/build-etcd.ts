@@ -1,7 +1,7 @@
 import { buildGo } from '../build-go.ts';
 
-/** The path of etcd in the release that Talos runs. Debian's is too old for the watch cache of an API server. */
+/** Builds the etcd release that Talos runs. Debian's is too old for the API server's watch cache. */
 export const buildEtcd = (): Promise<string> => buildGo('etcd', { program: 'go.etcd.io/etcd/server/v3' });
 
-/** The path of the program by which etcd's makers read and restore its snapshots. */
+/** Builds etcdutl, the upstream tool that reads and restores snapshots. */
 export const buildEtcdutl = (): Promise<string> => buildGo('etcd', { program: 'go.etcd.io/etcd/etcdutl/v3' });

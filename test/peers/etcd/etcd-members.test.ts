@@ -46,7 +46,10 @@ const idOf = async (name: string) => (await statusOfMember(memberOf(name))).memb
 const listed = async () =>
   (await talosOfMember(memberOf('cp-1'), members).etcdMembers()).map(({ hostname }) => hostname).toSorted();
 
-/** etcd 3.6 with the check of its data that Talos turns on, and without its own care for the majority: that is to be ours. */
+/**
+ * etcd 3.6 with the corruption check that Talos enables, and without etcd's own quorum protection, so that ours is what
+ * is tested.
+ */
 async function start(count: number): Promise<MemberSite> {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
   const names = Array.from({ length: count }, (_, at) => `cp-${at + 1}`);
@@ -79,7 +82,7 @@ async function start(count: number): Promise<MemberSite> {
   };
 }
 
-/** The codes of the faults that ended it. */
+/** The codes of the faults that ended the run. */
 async function run(plan: Plan): Promise<readonly string[]> {
   const journal = await Journal.open('journal.jsonl', { files: new MemoryFiles(), clock });
   const { failed } = await runPlan({
@@ -94,14 +97,14 @@ async function run(plan: Plan): Promise<readonly string[]> {
   return failed.map(({ fault }) => fault.code);
 }
 
-/** Its five minutes are over at the second look. */
+/** The five minutes have elapsed by the second poll. */
 function impatient(site: MemberSite): MemberSite {
   let looks = 0;
   return { ...site, clock: { monotonic: () => minutes(3 * looks++) } };
 }
 
-describe('real members of etcd', { timeout: 180_000 }, () => {
-  it('of five: a learner that sticks goes; one that was killed goes, and not while another is frozen; one that votes stays', async () => {
+describe('real etcd members', { timeout: 180_000 }, () => {
+  it('of five: removes a stuck learner, removes a killed member only while no other is frozen, and keeps a healthy voter', async () => {
     const site = impatient(await start(5));
     const drop = (name: string, id: bigint) => run(stuckMemberPlan({ id, name }, site));
     const dead = await idOf('cp-5');
@@ -132,7 +135,7 @@ describe('real members of etcd', { timeout: 180_000 }, () => {
     { count: 3, apart: ['cp-1'] },
     { count: 5, apart: ['cp-1', 'cp-2'] },
   ])(
-    'of $count: while $apart run on and hear nobody else, nobody goes down, and no snapshot is theirs',
+    'of $count: while $apart are partitioned, no member is taken down and no snapshot comes from them',
     async ({ count, apart }) => {
       const site = await start(count);
       const { controlPlanes, talos } = site;
@@ -155,7 +158,7 @@ describe('real members of etcd', { timeout: 180_000 }, () => {
     },
   );
 
-  it('of three: the leader, in whose file a byte was changed, leaves, and the others take writes again with the right data', async () => {
+  it('of three: a leader with a corrupt database leaves, and the others accept writes again with the correct data', async () => {
     const site = await start(3);
     const { etcdctl } = memberOf('cp-2');
     await etcdctl('put', '/registry/secrets/a', 'the right data');

@@ -28,7 +28,7 @@ afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-it('reads a snapshot of etcd 3.6 as etcdutl does: branches, values longer than a page, and what was deleted', async () => {
+it('reads an etcd 3.6 snapshot as etcdutl does: branch pages, overflow pages and deleted keys', async () => {
   const path = join(directory, 'snapshot.db');
   const keys = Array.from({ length: 2000 }, (_, index) => `/registry/pods/${index % 10}-${index}`);
   await transact(keys.map((key) => `put ${key} ${'x'.repeat(200)}`));
@@ -51,7 +51,7 @@ it('reads a snapshot of etcd 3.6 as etcdutl does: branches, values longer than a
   expect(ours.members).toEqual([{ id, name: 'cp-1', isLearner: false }]);
 });
 
-/** etcdctl reads conditions, what to do then, and what to do else; a blank line ends each. */
+/** etcdctl reads the conditions, the success requests and the failure requests. A blank line ends each list. */
 async function transact(requests: readonly string[]): Promise<void> {
   const child = spawn('etcdctl', ['--endpoints', etcd.endpoint, 'txn'], {
     env: etcdctlEnv(),

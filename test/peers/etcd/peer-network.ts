@@ -1,17 +1,19 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 
-/** Another than that of the members, so that no port is taken here which one of them is about to take. */
+/** Differs from the members' address, so that the proxy cannot take a port that a member is about to bind. */
 const address = '127.104.0.6';
 
-/** The wires between members of etcd. Clients do not use them: who is cut off runs on, and answers us. */
+/**
+ * Proxies the peer connections between etcd members. Clients bypass it, so a partitioned member keeps answering them.
+ */
 export class PeerNetwork {
   readonly #servers: Server[] = [];
   readonly #names = new Map<string, string>();
   readonly #wires = new Map<Socket, { readonly from: string; readonly to: string }>();
   #apart: readonly string[] = [];
 
-  /** The URL at which the others reach a member. */
+  /** Adds a member, and returns the peer URL at which the others reach it. */
   async plug(name: string, listensAt: string): Promise<string> {
     const server = createServer((caller) => {
       caller.on('error', () => undefined);
@@ -24,7 +26,7 @@ export class PeerNetwork {
     return url;
   }
 
-  /** From now on these hear each other and nobody else. */
+  /** Partitions these members from the rest. They can still reach each other. */
   split(apart: readonly string[]): void {
     this.#apart = apart;
     for (const [caller, wire] of this.#wires) if (this.#isCut(wire)) caller.destroy();
@@ -35,7 +37,9 @@ export class PeerNetwork {
     for (const caller of this.#wires.keys()) caller.destroy();
   }
 
-  /** Raft names its sender. A connection that began with a probe does not, and may carry Raft later. */
+  /**
+   * Raft requests name their sender. A connection that starts with a probe does not, and may carry Raft traffic later.
+   */
   #isCut({ from, to }: { readonly from: string; readonly to: string }): boolean {
     return from === '' ? this.#apart.length > 0 : this.#apart.includes(from) !== this.#apart.includes(to);
   }

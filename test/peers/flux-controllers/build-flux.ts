@@ -8,26 +8,26 @@ import { buildGo } from '../build-go.ts';
 const run = promisify(execFile);
 const directory = 'flux-controllers';
 
-/** They share one module file, so that what they have in common is compiled once. */
+/** They share one module file, so that common dependencies are compiled once. */
 const names = ['source-controller', 'kustomize-controller', 'helm-controller'];
 
 export interface FluxPrograms {
-  /** Paths of Flux' own controllers by name. */
+  /** The paths of the real Flux controllers, by name. */
   readonly controllers: ReadonlyMap<string, string>;
-  /** What they define, as the release has it, schemas and defaults included. */
+  /** Their CRDs as released, including schemas and defaults. */
   readonly definitions: readonly KubeObject[];
-  /** Their Deployments, as their modules have them. */
+  /** Their Deployments, as shipped in their modules. */
   readonly deployments: readonly KubeObject[];
-  /** A registry and a git server for them to fetch from. */
+  /** The path of a registry and git server for them to fetch from. */
   readonly source: string;
 }
 
-/** The source, kustomize and helm controllers of Flux 2.9, built from their own modules, which no line of ours is part of. */
+/** Builds the unmodified source, kustomize and helm controllers of Flux 2.9 from their own modules. */
 export async function buildFlux(): Promise<FluxPrograms> {
   const controllers = new Map<string, string>();
   const definitions: KubeObject[] = [];
   const deployments: KubeObject[] = [];
-  // One after the other: what the second shares with the first is then built already.
+  // Built in sequence, so that each build reuses the dependencies of the previous one.
   for (const name of names) {
     const program = `github.com/fluxcd/${name}`;
     controllers.set(name, await buildGo(directory, { program }));

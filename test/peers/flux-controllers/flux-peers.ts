@@ -11,13 +11,13 @@ import { buildFlux, type FluxPrograms } from './build-flux.ts';
 import { type FluxCluster, startFluxCluster } from './start-flux-cluster.ts';
 import { type FluxSourceServer, type SourceFiles, startFluxSource } from './start-flux-source.ts';
 
-/** A cluster in which nothing of Flux is yet, and sources that it could follow. */
+/** A cluster without Flux, and sources for Flux to reconcile. */
 export interface FluxPeer {
   readonly client: KubeClient;
-  /** Of an administrator. */
+  /** An admin kubeconfig. */
   readonly kubeconfig: string;
   readonly manifest: readonly KubeObject[];
-  /** HOST:PORT of the repository and the artifact `fleet`; there is none named `missing`. */
+  /** HOST:PORT of the repository and the artifact named `fleet`. Nothing named `missing` exists. */
   readonly host: string;
   readonly real?: RealFlux;
   stop(): Promise<void>;
@@ -32,7 +32,7 @@ interface RealFlux {
 const object = (name: string, apiVersion = 'v1', kind = 'ConfigMap') =>
   JSON.stringify({ apiVersion, kind, metadata: { name, namespace: 'default' } });
 
-/** What is in `fleet`, by folder. */
+/** The files in `fleet`, by folder. */
 export const fleet: SourceFiles = {
   'clusters/a/object.yaml': object('from-source'),
   'broken/object.yaml': 'kind: [',
@@ -40,7 +40,7 @@ export const fleet: SourceFiles = {
   'refused/object.yaml': object('Not_A_Name'),
 };
 
-/** Flux' own controllers, a real kube-apiserver, a git server and a registry. */
+/** Starts a real kube-apiserver, a git server and a registry for the real Flux controllers. */
 export async function startRealFlux(): Promise<FluxPeer> {
   const programs = await buildFlux();
   const cluster = await startFluxCluster(await buildControlPlane(), programs);
@@ -55,7 +55,7 @@ export async function startRealFlux(): Promise<FluxPeer> {
   return { client, kubeconfig, manifest, host: `127.0.0.1:${source.port}`, real: { programs, source, cluster }, stop };
 }
 
-/** What the demo and the tests of the whole command have in their place. */
+/** Starts the simulated Flux that the demo and the end-to-end tests use. */
 export async function startSimulatedFlux(): Promise<FluxPeer> {
   const life = new AbortController();
   const credentials = await createKubeCredentials();

@@ -1,6 +1,6 @@
 import type { FluxSource } from '../../../core/rack-spec/rack-spec.ts';
 
-/** A source of the rack file at HOST:PORT; `fleet` and a folder that is in it when left out. */
+/** Overrides for a Flux source. The default is `fleet` and a folder that exists in it. */
 export interface Source {
   readonly named?: string;
   readonly path?: string;
@@ -24,7 +24,7 @@ export const ociAt = (host: string, { named = 'fleet', path = './clusters/a', se
   ...(secret === undefined ? {} : { secret }),
 });
 
-/** Conditions in the order of their types, then which generation the status calls seen. */
+/** The conditions sorted by type, followed by the state of `observedGeneration`. */
 export const fetched = ['ArtifactInStorage True Succeeded', 'Ready True Succeeded', 'seen'];
 export const applied = ['Ready True ReconciliationSucceeded', 'seen'];
 const retried = (reason: string) => [
@@ -40,7 +40,7 @@ export interface HandOffFailure {
   readonly what: string;
   readonly at: typeof gitAt;
   readonly source: Source;
-  /** What the operator reads. */
+  /** The message that the operator sees. */
   readonly sentence: RegExp;
   readonly ofSource: readonly string[];
   readonly ofKustomization: readonly string[];
@@ -48,7 +48,7 @@ export interface HandOffFailure {
 
 export const failures: readonly HandOffFailure[] = [
   {
-    what: 'a repository that is not there',
+    what: 'a missing repository',
     at: gitAt,
     source: { named: 'missing' },
     sentence:
@@ -57,7 +57,7 @@ export const failures: readonly HandOffFailure[] = [
     ofKustomization: withoutArtifact,
   },
   {
-    what: 'an artifact that is not there',
+    what: 'a missing artifact',
     at: ociAt,
     source: { named: 'missing' },
     sentence:
@@ -66,7 +66,7 @@ export const failures: readonly HandOffFailure[] = [
     ofKustomization: withoutArtifact,
   },
   {
-    what: 'a secret of a repository that is not there',
+    what: 'a missing Secret for a repository',
     at: gitAt,
     source: { secret: 'key' },
     sentence:
@@ -75,7 +75,7 @@ export const failures: readonly HandOffFailure[] = [
     ofKustomization: withoutArtifact,
   },
   {
-    what: 'a secret of an artifact that is not there',
+    what: 'a missing Secret for an artifact',
     at: ociAt,
     source: { secret: 'key' },
     sentence:
@@ -84,7 +84,7 @@ export const failures: readonly HandOffFailure[] = [
     ofKustomization: withoutArtifact,
   },
   {
-    what: 'a path that is not in it',
+    what: 'a missing path',
     at: gitAt,
     source: { path: './missing' },
     sentence:
@@ -93,7 +93,7 @@ export const failures: readonly HandOffFailure[] = [
     ofKustomization: notApplied('ArtifactFailed'),
   },
   {
-    what: 'what cannot be built',
+    what: 'a failing build',
     at: ociAt,
     source: { path: './broken' },
     sentence:

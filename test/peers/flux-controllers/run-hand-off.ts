@@ -10,10 +10,10 @@ import { handOffToFlux } from '../../../installer/steps/hand-off-to-flux.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
 
 export interface HandOffRun {
-  /** The whole sentence for which a step waits, as soon as one is like this; rejects when the run has ended before. */
+  /** Resolves with the first wait reason that matches. Rejects if the run ends first. */
   readonly waitsFor: (sentence: RegExp) => Promise<string>;
   readonly result: Promise<PlanResult>;
-  /** As Ctrl-C pressed twice. */
+  /** Aborts the run, like pressing Ctrl-C twice. */
   readonly leave: () => Promise<PlanResult>;
 }
 
@@ -22,13 +22,13 @@ interface HandOffSite {
   readonly manifest: readonly KubeObject[];
 }
 
-/** Runs these steps of the install's own plan, by its own engine and with a journal of their own, against a cluster. */
+/** Runs these steps of the real install plan against a cluster, with the real engine and a separate journal. */
 export function runHandOff({ client, manifest }: HandOffSite, source: FluxSource, ids = ['flux/hand-off']): HandOffRun {
   const plan = handOffToFlux({ kube: (use) => use(client), manifest, objects: fluxObjects(source), after: [] });
   return runSteps(plan.filter(({ id }) => ids.includes(id)));
 }
 
-/** The same for any steps; what they come after beside each other counts as done. */
+/** Runs any steps in the same way. Dependencies outside the plan count as done. */
 export function runSteps(plan: Plan, { pollEvery = millis(100), files = new MemoryFiles() } = {}): HandOffRun {
   const ids = plan.map(({ id }) => id);
   const waiting: { sentence: RegExp; tell: (reason: string) => void }[] = [];
@@ -58,7 +58,7 @@ export function runSteps(plan: Plan, { pollEvery = millis(100), files = new Memo
       const ended = result.then(({ done, failed }): never => {
         const faults = failed.map(({ fault }) => fault.message);
         throw new Error(
-          `ended before (done: ${done.join()}; failed: ${faults.join()}), waited for:\n${heard.join('\n')}`,
+          `the run ended first (done: ${done.join()}; failed: ${faults.join()}); wait reasons:\n${heard.join('\n')}`,
         );
       });
       return Promise.race([ended, new Promise<string>((tell) => waiting.push({ sentence, tell }))]);

@@ -12,16 +12,16 @@ import { type FluxPod, startFluxPod } from './start-flux-pod.ts';
 
 export interface FluxCluster {
   readonly client: KubeClient;
-  /** Of an administrator. */
+  /** An admin kubeconfig. */
   readonly kubeconfig: string;
-  /** What is applied of Flux here, with the definitions of the release. */
+  /** The Flux manifest to apply, with the released CRDs. */
   readonly manifest: readonly KubeObject[];
-  /** Runs the pod of the Deployment that is there, and reports it available once it answers its probes. */
+  /** Runs the pod of the existing Deployment, and reports it Available once its probes pass. */
   startPod(): Promise<FluxPod>;
   stop(): Promise<void>;
 }
 
-/** A real kube-apiserver, in which nothing of Flux is yet. */
+/** Starts a real kube-apiserver without Flux. */
 export async function startFluxCluster(
   controlPlane: ControlPlanePrograms,
   programs: FluxPrograms,
@@ -53,7 +53,7 @@ export async function startFluxCluster(
     manifest: withDefinitions(programs.definitions),
     async startPod() {
       const deployment = await client.get('apps/v1', 'Deployment', 'flux', 'flux-system');
-      if (deployment === undefined) throw new Error('there is no Deployment of Flux');
+      if (deployment === undefined) throw new Error('the Flux Deployment does not exist');
       const account = digText(deployment, 'spec', 'template', 'spec', 'serviceAccountName') ?? 'default';
       pod = await startFluxPod(deployment, {
         programs: programs.controllers,
@@ -79,7 +79,7 @@ export async function startFluxCluster(
   };
 }
 
-/** The manifest of the tests, with the release's definitions in place of those without a schema. */
+/** The test manifest, with the released CRDs in place of the schemaless ones. */
 function withDefinitions(definitions: readonly KubeObject[]): readonly KubeObject[] {
   const text = readFileSync(new URL('../../../simulator/flux-install.yaml', import.meta.url), 'utf8');
   const standIn = parseManifests(text, 'flux-install.yaml');

@@ -10,24 +10,24 @@ import { millis } from '../../../core/values/millis.ts';
 import { freePorts } from '../free-ports.ts';
 
 export interface FluxPod {
-  /** Lets a controller do nothing more until `resume`. */
+  /** Suspends a controller until `resume`. */
   freeze(container: string): void;
   resume(container: string): void;
-  /** Ends every process. Throws with its last words when one had ended by itself. */
+  /** Kills every process. Throws with the last output of any that had already exited. */
   stop(): Promise<void>;
 }
 
 interface PodHost {
-  /** Programs by the name of the container; containers without one are left out. */
+  /** Programs by container name. Containers without one are skipped. */
   readonly programs: ReadonlyMap<string, string>;
-  /** What a pod finds in its service account's folder. */
+  /** Replaces the service account credentials of the pod. */
   readonly kubeconfig: string;
 }
 
 /**
- * Does what a kubelet does with the pod of a Deployment: each container gets its arguments, variables and volumes as the
- * Deployment says, and its readiness probe is asked until it answers. Host ports are others, so that two tests can run on one
- * machine: in arguments and variables they are replaced alike.
+ * Runs the pod of a Deployment as a kubelet would: each container gets its arguments, environment and volumes, and its
+ * readiness probe is polled until it passes. Host ports are remapped, in arguments and environment too, so that two
+ * tests can run on one machine.
  */
 export async function startFluxPod(deployment: KubeObject, { programs, kubeconfig }: PodHost): Promise<FluxPod> {
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-flux-'));
@@ -47,7 +47,7 @@ export async function startFluxPod(deployment: KubeObject, { programs, kubeconfi
       inPod(expand(text, variables)).replace(/:(\d+)/g, (_, port: string) => `:${hostPort(port) ?? port}`);
     const env = Object.fromEntries([...variables].map(([key, value]) => [key, here(value)]));
     const args = digList(container, 'args').map((arg) => here(String(arg)));
-    // Who is no pod has no service account's folder, by which a controller finds the namespace of its lock.
+    // Outside a pod there is no service account folder, from which leader election reads its namespace.
     const own = args.filter((arg) => arg !== '--enable-leader-election');
     const child = spawn('setpriv', ['--pdeathsig', 'KILL', program, ...own], {
       cwd: folder,
@@ -65,7 +65,7 @@ export async function startFluxPod(deployment: KubeObject, { programs, kubeconfi
     const port = hostPort(String(dig(probe, 'port')));
     return () => answers(`http://127.0.0.1:${port}${digText(probe, 'path') ?? '/'}`);
   };
-  // The notification controller is no program here; without an answer each event would be tried again for 15 s.
+  // The notification controller does not run here. Without a response, each event would be retried for 15 s.
   const sink = createServer((_, answer) => answer.writeHead(202).end());
   const events = all.flatMap((one) => digList(one, 'ports')).find((one) => /^events/.test(digText(one, 'name') ?? ''));
   sink.listen(Number(hostPort(String(dig(events, 'containerPort')))), '127.0.0.1');
@@ -104,7 +104,7 @@ function watch(name: string, child: ChildProcess): Container {
     child,
     async until(isSo) {
       while (!(await isSo())) {
-        if (hasEnded()) throw new Error(`${name} ended:\n${words}`);
+        if (hasEnded()) throw new Error(`${name} exited:\n${words}`);
         await nodeClock.sleep(millis(50));
       }
     },
@@ -112,12 +112,12 @@ function watch(name: string, child: ChildProcess): Container {
       const byItself = hasEnded();
       child.kill('SIGKILL');
       await ended;
-      return byItself ? [`${name} had ended by itself:\n${words}`] : [];
+      return byItself ? [`${name} exited unexpectedly:\n${words}`] : [];
     },
   };
 }
 
-/** A free port for each port of the pod; `undefined` for what is none of them. */
+/** Maps each port of the pod to a free port, and any other port to `undefined`. */
 async function portsOf(containers: readonly unknown[]): Promise<(port: string) => string | undefined> {
   const wished = containers.flatMap((one) => digList(one, 'ports')).map((one) => String(dig(one, 'containerPort')));
   const free = await freePorts(wished.length);
@@ -125,7 +125,7 @@ async function portsOf(containers: readonly unknown[]): Promise<(port: string) =
   return (port) => mapped.get(port);
 }
 
-/** Makes a folder for each mount, and gives what puts it in the place of its path in the container. */
+/** Creates a folder for each mount, and returns a function that substitutes it for the mount path. */
 async function mountsOf(container: unknown, folder: string): Promise<(text: string) => string> {
   const paths = digList(container, 'volumeMounts').map((one) => digText(one, 'mountPath') ?? '');
   for (const path of paths) await mkdir(join(folder, path), { recursive: true });
@@ -135,7 +135,7 @@ async function mountsOf(container: unknown, folder: string): Promise<(text: stri
     );
 }
 
-/** Variables with a value, and those of the pod's own metadata; limits of memory do not hold here. */
+/** The literal environment variables and those from the pod's metadata. Memory limits do not apply here. */
 function variablesOf(container: unknown, namespace: string): ReadonlyMap<string, string> {
   return new Map(
     digList(container, 'env').flatMap((one): [string, string][] => {

@@ -14,16 +14,18 @@ export type SourceFiles = Readonly<Record<string, string>>;
 
 export interface FluxSourceServer {
   readonly port: number;
-  /** Makes the files all that is at the head of `main` of http://…/git/REPOSITORY. Gives the revision as Flux writes it. */
+  /**
+   * Replaces the contents of `main` in http://…/git/REPOSITORY with the files. Returns the revision in Flux's format.
+   */
   commit(repository: string, files: SourceFiles): Promise<string>;
-  /** Puts the files into oci://…/REPOSITORY as one artifact of that tag. Gives the revision as Flux writes it. */
+  /** Pushes the files to oci://…/REPOSITORY as one artifact with that tag. Returns the revision in Flux's format. */
   push(repository: string, tag: string, files: SourceFiles): Promise<string>;
-  /** The same as a Helm chart, whose files lie in a folder of its name. */
+  /** Pushes the files as a Helm chart. They must be in a folder named after the chart. */
   pushChart(repository: string, version: string, files: SourceFiles): Promise<string>;
   stop(): Promise<void>;
 }
 
-/** A git server and an OCI registry on one port of loopback, both empty; all that they hold is gone after `stop`. */
+/** Starts an empty git server and OCI registry on one loopback port. `stop` deletes their data. */
 export async function startFluxSource(executable: string): Promise<FluxSourceServer> {
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-flux-source-'));
   const { stdout: backend } = await git('--exec-path');
@@ -35,7 +37,7 @@ export async function startFluxSource(executable: string): Promise<FluxSourceSer
   const [line] = (await once(createInterface(child.stdout), 'line')) as [string];
   const port = Number(line);
 
-  /** The folder of a moment that has the files and nothing else. */
+  /** Calls `use` with a temporary folder that holds only these files. */
   const withFiles = async <T>(files: SourceFiles, use: (tree: string) => Promise<T>): Promise<T> => {
     const tree = await mkdtemp(join(folder, 'tree-'));
     for (const [path, content] of Object.entries(files)) {
@@ -79,13 +81,13 @@ export async function startFluxSource(executable: string): Promise<FluxSourceSer
   };
 }
 
-/** Nothing of the settings of whoever runs the tests. */
+/** Runs git without the user's or the system's configuration. */
 const git = (...args: string[]) =>
   run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], {
     env: { PATH: process.env['PATH'], GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' },
   });
 
-/** An artifact in the form of `flux push artifact`, by the push of the OCI distribution specification. */
+/** Pushes an artifact in the format of `flux push artifact`, using the OCI distribution API. */
 async function pushArtifact(repository: string, tag: string, layer: Buffer, content: string): Promise<string> {
   const config = Buffer.from('{}');
   for (const blob of [config, layer]) {

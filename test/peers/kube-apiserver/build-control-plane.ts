@@ -16,15 +16,18 @@ export interface ControlPlanePrograms {
   readonly scheduler: string;
 }
 
-/** Kubernetes as conda-forge has built it, fetched once: to compile it takes two cores longer than all tests that use it. Needs micromamba. */
+/**
+ * Downloads the conda-forge build of Kubernetes once. On two cores, compiling it takes longer than all the tests that
+ * use it. Needs micromamba.
+ */
 export async function buildControlPlane(): Promise<ControlPlanePrograms> {
   if (!existsSync(folder)) {
     const unfinished = `${folder}.${process.pid}`;
     await mkdir(dirname(folder), { recursive: true });
-    // Its programs are linked statically.
+    // Its programs are statically linked.
     const wishes = ['--yes', '--quiet', '--no-deps', '--override-channels', '--channel=conda-forge'];
     await promisify(execFile)('micromamba', ['create', ...wishes, '-p', unfinished, `kubernetes-server=${release}`]);
-    // Another test may have been quicker.
+    // Another test may have finished the download first.
     await rename(unfinished, folder).catch(() => rm(unfinished, { recursive: true }));
   }
   return {

@@ -12,7 +12,7 @@ import { startControlPlane } from './start-control-plane.ts';
 
 const programs = await buildControlPlane();
 
-it('a snapshot tells until when it knows the cluster, by the lease that a real API server has stored', {
+it('the age of a snapshot is read from the Lease of a real API server', {
   timeout: 300_000,
 }, async () => {
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-age-'));

@@ -12,7 +12,7 @@ export interface ControlPlane {
   stop(): Promise<void>;
 }
 
-/** A kube-apiserver on loopback with the `etcd` at these URLs, or one of its own; all that it wrote is gone after `stop`. */
+/** Starts a kube-apiserver on loopback, with the `etcd` at these URLs or with its own. `stop` deletes its data. */
 export async function startControlPlane(
   programs: ControlPlanePrograms,
   credentials: KubeCredentials,
@@ -28,7 +28,7 @@ export async function startControlPlane(
   const flags = {
     'bind-address': '127.0.0.1',
     'secure-port': String(port),
-    // Only written into an Endpoints object, which nobody here reads.
+    // Only written to an Endpoints object, which no test reads.
     'advertise-address': '192.0.2.1',
     'endpoint-reconciler-type': 'none',
     'tls-cert-file': file('server.crt', credentials.server.crt),
@@ -51,7 +51,7 @@ export async function startControlPlane(
 }
 
 function loneEtcdFlags(url: string): readonly string[] {
-  // A socket in the working directory; etcd wants the form of a host and a port.
+  // A Unix socket in the working directory. etcd requires the host:port form.
   const peer = 'unix://peer:1';
   return [
     ...['--unsafe-no-fsync', '--log-level=error', `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
@@ -59,7 +59,10 @@ function loneEtcdFlags(url: string): readonly string[] {
   ];
 }
 
-/** Starts a program that never outlives this one. Gives what ends it, which rejects with its last words if it had ended by itself. */
+/**
+ * Starts a program that cannot outlive this process. Returns a stop function, which rejects with the last output if the
+ * program had already exited.
+ */
 export function startPart(executable: string, args: readonly string[], cwd: string): () => Promise<void> {
   const child = spawn('setpriv', ['--pdeathsig', 'KILL', executable, ...args], {
     cwd,
@@ -74,6 +77,6 @@ export function startPart(executable: string, args: readonly string[], cwd: stri
     const endedByItself = child.exitCode !== null;
     child.kill('SIGKILL');
     await ended;
-    if (endedByItself) throw new Error(`${executable} ended by itself:\n${words}`);
+    if (endedByItself) throw new Error(`${executable} exited unexpectedly:\n${words}`);
   };
 }

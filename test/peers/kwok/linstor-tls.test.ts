@@ -26,7 +26,7 @@ let status = 200;
 let kube: KubeClient;
 let folder: string;
 
-/** kwok runs what is asked of a container on this computer: a `curl` before the real one stands for the pod's mounts and for its DNS. */
+/** kwok runs container commands on this computer. A `curl` wrapper stands in for the pod's mounts and DNS. */
 async function startServers(kubeletPort: number, port: number): Promise<void> {
   const { authority, server: kubelet } = await createKubeCredentials();
   const leaf = (usage: 'server' | 'client') =>
@@ -88,22 +88,22 @@ beforeAll(async () => {
 }, 1_800_000);
 afterAll(() => opened.disposeAsync());
 
-it('reads all that a LINSTOR says that wants certificates', async () => {
+it('reads from a LINSTOR that requires client certificates', async () => {
   expect((await readStorage(kube))?.replicas).toHaveLength(300);
 });
 
-it('gives it orders', async () => {
+it('sends it write requests', async () => {
   const order = linstorOrders.attachCopy('vol1', 'n1');
   await tellLinstor(kube, order);
   expect(heard).toContain(`PUT ${order.path} application/json ${JSON.stringify(order.body)}`);
 });
 
-it('believes no list that comes with an error', async () => {
+it('rejects a list that comes with an error', async () => {
   status = 500;
   await expect(readStorage(kube)).rejects.toMatchObject({ code: 'kube/linstor-silent', kind: 'environment' });
 });
 
-it('believes nobody whom the authority of the pod has not signed', async () => {
+it('rejects a server that is not signed by the pod\'s CA', async () => {
   await writeFile(join(folder, 'ca.crt'), (await createKubeCredentials()).authority.crt);
   await expect(readStorage(kube)).rejects.toThrow(/curl: \((35|60)\)/);
 });

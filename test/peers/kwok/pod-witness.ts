@@ -7,11 +7,11 @@ const serves = ({ metadata, status }: V1Pod) =>
   (status?.conditions ?? []).some((one) => one.type === 'Ready' && one.status === 'True');
 const appOf = ({ metadata }: V1Pod) => metadata?.labels?.['app'] ?? '';
 
-/** Sees every change of every pod on the watch stream of an API server, with none of Rackwright's own code. */
+/** Observes every pod change on the watch stream of an API server, without using Rackwright's code. */
 export class PodWitness {
-  /** By app: how few of its pods served at the worst moment after one of them had stopped to. */
+  /** The lowest number of ready pods of each app, sampled whenever one of them stopped being ready. */
   readonly fewest = new Map<string, number>();
-  /** The stream has ended, and whatever came later was not seen. */
+  /** The stream has ended, so later changes were missed. */
   isCutOff = false;
   #version = '0';
   readonly #pods = new Map<string | undefined, V1Pod>();
@@ -24,7 +24,7 @@ export class PodWitness {
     const cutOff = () => {
       this.isCutOff = true;
     };
-    // An API server ends the watch of whoever reads too slowly. From the last version on nothing is missed.
+    // The API server closes the watch of a slow reader. Resuming from the last resourceVersion misses nothing.
     const follow = () =>
       get(
         `${config.getCurrentCluster()?.server ?? ''}/api/v1/pods?watch=1&resourceVersion=${this.#version}`,
@@ -39,12 +39,12 @@ export class PodWitness {
     follow();
   }
 
-  /** How many pods serve now: of one app, or all. */
+  /** The number of ready pods, of one app or of all. */
   serving(app?: string): number {
     return [...this.#pods.values()].filter((pod) => (app === undefined || appOf(pod) === app) && serves(pod)).length;
   }
 
-  /** The apps of the pods on a node, also of those that are ending. */
+  /** The apps of the pods on a node, including terminating pods. */
   appsOn(node: string): readonly string[] {
     return [...this.#pods.values()].filter(({ spec }) => spec?.nodeName === node).map(appOf);
   }

@@ -46,7 +46,7 @@ const untilDone = (step: Step) =>
     soon,
   );
 
-it('Flux and LINSTOR have no pods while they are held, and as many as before when they are released', async () => {
+it('Flux and LINSTOR are scaled to zero while held, and back to their replica counts when released', async () => {
   const all = [
     deployment('flux', 'part-of', 1),
     deployment('linstor-controller', 'component', 2),
@@ -61,11 +61,11 @@ it('Flux and LINSTOR have no pods while they are held, and as many as before whe
   await applyStep(releaseControllers(kube, []));
   await untilDone(releaseControllers(kube, []));
   await untilPods('flux', 'linstor', 'linstor', 'shop');
-  // `up` applies Flux again, and never by force.
+  // `up` applies Flux again, never with force.
   for (const one of all) await client.apply(one);
 });
 
-it('the database of LINSTOR is compared without its controller, and a silent machine is no agreement', async () => {
+it('the LINSTOR database is compared without its controller, and an unreachable machine does not count as a match', async () => {
   const [group, kind, plural] = ['internal.linstor.linbit.com', 'ResourceDefinitions', 'resourcedefinitions'];
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
   await client.apply({

@@ -10,8 +10,8 @@ import { startControlPlane, startPart } from '../kube-apiserver/start-control-pl
 import { buildKwok } from './build-kwok.ts';
 
 /**
- * Kubernetes as nobody here wrote it: an etcd of three, API server, controllers and scheduler, and kwok for the kubelet of every Node that
- * somebody makes. All of it ends with `opened`.
+ * Starts a real Kubernetes: three etcd members, API server, controller manager and scheduler, with kwok as the kubelet
+ * of every Node. Disposing `opened` stops all of it.
  */
 export async function startCluster(
   opened: AsyncDisposableStack,

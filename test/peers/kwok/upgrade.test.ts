@@ -9,7 +9,7 @@ import { PodWitness } from './pod-witness.ts';
 import { startCluster } from './start-cluster.ts';
 
 const nodes = Array.from({ length: 60 }, (_, at) => `m-${String(at + 1).padStart(4, '0')}`);
-/** With the DaemonSet they have 600 pods. Their budgets allow, delay and forbid. */
+/** With the DaemonSet these make 600 pods. Their PodDisruptionBudgets allow, delay or forbid eviction. */
 const apps = [
   { app: 'web', kind: 'Deployment', replicas: 529, minAvailable: 250 },
   { app: 'database', kind: 'StatefulSet', replicas: 10, minAvailable: 9 },
@@ -55,7 +55,7 @@ beforeAll(async () => {
   site = await startLargeSite({ machines: nodes.length, speed: 10 });
   opened.defer(() => site.close());
   expectExit(await site.up(['--yes', '--parallel', '60']), 0);
-  // The machines stay simulated. The Kubernetes that the command finds from now on is the real one.
+  // The machines stay simulated, but from here on the command reaches the real Kubernetes.
   await writeFile(join(site.folder, 'demo.kubeconfig'), cluster.kubeconfig);
   await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
 });
@@ -66,7 +66,7 @@ const cordoned = async () => (await kube.list('v1', 'Node')).filter(isCordoned).
 const written = () => [...site.rack.statistics().machines.values()].flatMap(({ upgrades }) => upgrades);
 const reasons = ({ events }: SiteRun) =>
   events.flatMap((event) => (event.type === 'step.waiting' || event.type === 'plan.doubted' ? [event.reason] : []));
-/** An upgrade of one machine, which is left when it waits for that reason. */
+/** Starts an upgrade of one machine, and interrupts it when it waits for that reason. */
 const leftAt = (machine: string, reason: RegExp) => {
   let isLeft = false;
   return site.run([...command, '--machine', machine], {
@@ -79,7 +79,7 @@ const leftAt = (machine: string, reason: RegExp) => {
 };
 
 describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods', { timeout: 900_000 }, () => {
-  it('empties no machine while another one lacks its network, and says so in its plan', async () => {
+  it('drains no node while the CNI pod of another is not ready, and reports that in the plan', async () => {
     const pod = (await kube.podsOn('m-0020')).find((one) => digText(one, 'metadata', 'labels', 'app') === 'network');
     const mark = (labels: Record<string, string>) =>
       kube.apply({
@@ -100,7 +100,7 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
     expect(witness.fewest.has('web')).toBe(false);
   });
 
-  it('names a budget that forbids, before and while it waits, and leaves the machine as it was', async () => {
+  it('names a blocking PodDisruptionBudget before and during the wait, and leaves the node unchanged', async () => {
     const run = await leftAt(nodes.find((name) => witness.appsOn(name).includes('ledger'))!, /budget default\/ledger/);
     expectExit(run, 130);
     expect(reasons(run).join('\n')).toMatch(
@@ -109,7 +109,7 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
     expect([witness.fewest.get('ledger'), await cordoned(), written()]).toEqual([undefined, [], []]);
   });
 
-  it('brings all of them, a third at a time: no budget is violated, no pod goes down with its machine, no foreign cordon is lifted', async () => {
+  it('upgrades all nodes, a third at a time, drains each first, and respects PodDisruptionBudgets and existing cordons', async () => {
     await kube.apply(workload('Deployment', 'ledger', { replicas: 2 }));
     await kube.applyFor(
       'somebody',

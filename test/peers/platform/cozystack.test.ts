@@ -59,7 +59,7 @@ const rack = rackWith({
   values: { cozystack: { publishing: { host: 'lab.example' } } },
 });
 
-it('hands over to Cozystack, whose operator is played on its real definitions, and is done only with its last release', async () => {
+it('hands off to a simulated Cozystack operator with real CRDs, and is done only when the last release is ready', async () => {
   const { waitsFor, result } = up(rack);
   await waitsFor(/^PackageSource cozystack.cozystack-platform is not there/);
   for (const one of definitions.filter(({ metadata }) => /^(package|helmrelease)/.test(metadata.name))) await make(one);
@@ -95,7 +95,7 @@ it('hands over to Cozystack, whose operator is played on its real definitions, a
 it.each([
   ['cozy-fluxcd', rackWith({})],
   ['flux-system', rack],
-])('puts no second Flux beside that in %s', async (other, spec) => {
+])('does not install a second Flux beside the one in %s', async (other, spec) => {
   await make(space(other));
   expect(await up(spec).result).toMatchObject({ done: [], failed: [{ fault: { code: 'installer/other-flux' } }] });
 });

@@ -14,7 +14,7 @@ import { soon } from './start-empty-cluster.ts';
 export const helmRelease = ['helm.toolkit.fluxcd.io/v2', 'HelmRelease'] as const;
 export const kustomization = ['kustomize.toolkit.fluxcd.io/v1', 'Kustomization'] as const;
 
-/** Waits until these layers, and no others, are not ready, and say so. */
+/** Waits until exactly these layers are not ready, with these messages. */
 export const expectOpen = (rack: RackSpec, client: KubeClient, open: Readonly<Record<string, RegExp>> = {}) =>
   vi.waitFor(async () => {
     const layers = (await readPlatform(rack, client)).filter(({ state }) => state !== 'ready');
@@ -22,7 +22,10 @@ export const expectOpen = (rack: RackSpec, client: KubeClient, open: Readonly<Re
     expect(Object.fromEntries(layers.map(({ id, says }) => [id, says]))).toEqual(Object.fromEntries(wished));
   }, soon);
 
-/** By the cluster's own records: Helm has deployed each chart with our values, and none was given to it before what it needs was ready. */
+/**
+ * Asserts from the cluster's records that Helm deployed each chart with our values, and only after its dependencies
+ * were ready.
+ */
 export async function expectReleasedInOrder(rack: RackSpec, client: KubeClient): Promise<void> {
   const layers = platformLayers(rack);
   const releases = new Map((await client.list(...helmRelease)).map((one) => [one.metadata.name, one]));
@@ -44,7 +47,7 @@ export async function expectReleasedInOrder(rack: RackSpec, client: KubeClient):
   }
 }
 
-/** Each object is Flux' alone, and is in one Kustomization only. */
+/** Asserts that each object is managed only by Flux, and belongs to exactly one Kustomization. */
 export async function expectOneManager(rack: RackSpec, client: KubeClient): Promise<void> {
   for (const object of platformLayers(rack).flatMap(({ objects }) => objects)) {
     const there = await client.get(object.apiVersion, object.kind, object.metadata.name, object.metadata.namespace);

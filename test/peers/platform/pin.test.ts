@@ -32,7 +32,7 @@ const withTag = (reference: string, tag: string) => reference.replace(/[^:]+$/, 
 const running = (name: string, images: readonly string[]) =>
   JSON.stringify(workload('Deployment', name, 'kube-system', {}, images));
 
-/** An operator with an empty registry as the mirror of everything, and a rack with these components. */
+/** Sets up an operator with a rack of these components, and an empty registry that mirrors everything. */
 async function operator(components: readonly string[]) {
   const host = await startRegistry(opened);
   const body = Buffer.from(running('of-manifest', [withTag(multusImage, 'snapshot-thick')]));
@@ -63,7 +63,10 @@ async function operator(components: readonly string[]) {
     return `${await runCli(['platform', ...words], world)} ${world.said.out}${world.said.err}`;
   };
   const listed = async () => (JSON.parse((await run('images', '-o', 'json')).slice(2)) as { items: Artifact[] }).items;
-  /** Puts a chart that runs these images under every name; as an image nobody unpacks it. Gives the digests. */
+  /**
+   * Pushes a chart that runs these images under every name. It also serves as each image, which is never unpacked.
+   * Returns the digests.
+   */
   const fill = async (images: readonly string[]) => {
     const digests = new Map<string, string>();
     for (const { from } of (await listed()).filter(({ kind }) => kind !== 'manifest')) {
@@ -86,7 +89,7 @@ function chartOf(version: string, template: string) {
 }
 
 describe('rackwright platform pin, with a real registry', { timeout: 600_000 }, () => {
-  it("gives everything a digest, and Flux' own controllers install that, although every tag was moved since", async () => {
+  it('pins everything by digest, and the real Flux installs those digests after every tag has moved', async () => {
     const { host, world, run, listed, fill, pins } = await operator([kubeStateMetrics.id, multus.id]);
     expect(await run('pin', '--trust')).toMatch(/^2 Trusted[^]*No answer for [^]* 404/);
     const digests = await fill([image, withTag(image, 'own')]);
@@ -120,7 +123,7 @@ describe('rackwright platform pin, with a real registry', { timeout: 600_000 }, 
     expect(await imagesOf('of-manifest')).toEqual([`${multusImage}@${digests.get(multusImage)!}`]);
   });
 
-  it('refuses a chart in the mirror that is not the one that its project has released', async () => {
+  it('rejects a mirrored chart that differs from the upstream release', async () => {
     const { run, fill, pins } = await operator(['haproxy']);
     await fill(['intruder']);
     expect(await run('pin')).toMatch(/^3 [^]*charts\/haproxy[^]*released/);

@@ -8,10 +8,13 @@ import { Fault } from '../../../core/fault.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { definitions } from './stand-ins.ts';
 
-/** No container runs here, so this says of pods and of the operators' objects that they are ready. Their real definitions have to take that. */
+/**
+ * Marks pods and the operators' objects as ready, because no containers run here. The real CRDs must accept that
+ * status.
+ */
 export async function playContainers(client: KubeClient, transport: KubeTransport, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    // As a kubelet, it outlives an answer that does not come.
+    // Like a kubelet, it tolerates a request that fails.
     await playOnce(client, transport).catch((thrown: unknown) => {
       if (!(thrown instanceof Fault) || thrown.kind !== 'environment') throw thrown;
     });
@@ -25,14 +28,14 @@ async function playOnce(client: KubeClient, transport: KubeTransport): Promise<v
       await start(pod, transport);
   }
   for (const rule of catalog.flatMap(({ ready = [] }) => ready)) {
-    // While a definition is taken in, its kind is not listed.
+    // A kind cannot be listed while its CRD is being established.
     for (const object of await client.list(rule.apiVersion, rule.kind).catch(() => [])) {
       if (objectReadiness(object, [rule]).kind !== 'ready') await report(object, rule, transport);
     }
   }
 }
 
-/** Makes an object keep its rule, with `more` in its status. */
+/** Sets the status of an object so that it satisfies its readiness rule, merged with `more`. */
 export function report({ metadata }: KubeObject, rule: ReadyRule, transport: KubeTransport, more = {}) {
   const definition = definitions.find(
     (one) =>
@@ -53,7 +56,7 @@ export function report({ metadata }: KubeObject, rule: ReadyRule, transport: Kub
   );
 }
 
-/** Its owner may have taken it away meanwhile. */
+/** Ignores errors, because the pod's owner may have deleted it meanwhile. */
 const start = ({ metadata: { namespace = '', name } }: KubeObject, transport: KubeTransport) =>
   say(
     `/api/v1/namespaces/${namespace}/pods/${name}/status`,

@@ -50,10 +50,10 @@ const treeOf = (rack: RackSpec, change = (text: string) => text) =>
   Object.fromEntries(renderTree(rack).map(({ path, text }) => [`lab/${path}`, change(text)]));
 const faultsOf = async ({ result }: HandOffRun) => (await result).failed.map(({ fault }) => fault.message);
 
-describe.concurrent("Flux' own source, kustomize and helm controllers, with small charts that stand in for the real ones", {
+describe.concurrent('the real Flux source, kustomize and helm controllers, with stub charts', {
   timeout: 1_200_000,
 }, () => {
-  it('bring up `full` without the internet from what we pushed, in its order, and both gates hold', async () => {
+  it('install `full` offline from the pushed artifact, in dependency order and behind both gates', async () => {
     const { client, ...cluster } = await startEmptyCluster(programs, opened);
     const host = await startRegistry(opened);
     const source = { ...oci(host), secret: 'registry' };
@@ -86,7 +86,7 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     expect(await diffPlatform(rack, client)).toEqual([]);
   });
 
-  it('bring up `distro` from what we serve, and lose nothing when it is moved to a repository that is still empty', async () => {
+  it('install `distro` from the served artifact, and lose nothing when the source moves to an empty repository', async () => {
     const { client, ...cluster } = await startEmptyCluster(programs, opened);
     await Promise.all([cluster.giveNetwork(), cluster.giveVolume()]);
     const [port = 0] = await freePorts(1);
@@ -122,7 +122,7 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
     expect(await faultsOf(await cluster.up(served))).toEqual([expect.stringContaining('does not point at oci://')]);
   });
 
-  it('bring up `minimal` from Helm repositories; git takes over and turns to a mirror at once, a failure holds only its own and is mended, a version rolls out, and what is left out goes', async () => {
+  it('install `minimal` from Helm repositories, switch to git and a mirror, isolate and recover a failure, roll out a version, and prune removed components', async () => {
     const { client, ...cluster } = await startEmptyCluster(programs, opened);
     await Promise.all([cluster.giveNetwork(), cluster.giveVolume()]);
     const inLab = (object: KubeObject): KubeObject => {
@@ -153,7 +153,7 @@ describe.concurrent("Flux' own source, kustomize and helm controllers, with smal
       'vertical-pod-autoscaler': /^waits for metrics-server: .*a wrong value/,
     });
 
-    // With a machine less there are fewer copies, and parameters of a StorageClass cannot change.
+    // One machine fewer means fewer replicas, and StorageClass parameters are immutable.
     const fewer = { ...broken, machines: broken.machines.slice(0, 2) };
     expect((await diffPlatform(fewer, client)).filter(({ change }) => change === 'refuse')).toMatchObject([
       { object: 'StorageClass replicated', why: expect.stringMatching(/parameters: (Forbidden|Invalid)/) as string },

@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => opened.disposeAsync());
 
-/** An operator with a rack file that follows this repository, and these files in `fleet`. */
+/** Sets up an operator whose rack file uses this repository, with these files in `fleet`. */
 function operator(
   repository: string,
   own: Record<string, string> = {},
@@ -53,7 +53,7 @@ function operator(
       return `${await runCli(['platform', 'push', ...flags], world)} ${world.said.out}${world.said.err}`;
     },
     tags: async () => ((await (await get('tags/list')).json()) as { tags: string[] }).tags,
-    /** What the tag holds, as tar reads it. */
+    /** The contents of the tag, as tar reads them. */
     pushed: async () => {
       const { layers } = (await (await get('manifests/main')).json()) as { layers?: [{ digest: string }] };
       if (layers === undefined) return [];
@@ -64,7 +64,7 @@ function operator(
 }
 
 describe('rackwright platform push, to a real registry', () => {
-  it("brings the platform and the operator's own files, and nothing the second time", async () => {
+  it('pushes the platform and the operator\'s files, and nothing on a second run', async () => {
     const long = `tenants/${'a'.repeat(60)}/${'b'.repeat(60)}/objects.yaml`;
     const { push, pushed, tags } = operator('racks/lab', {
       [long]: 'a',
@@ -78,7 +78,7 @@ describe('rackwright platform push, to a real registry', () => {
     expect(await tags()).toContainEqual(expect.stringMatching(/^1\.0\.0-balancer-/));
   });
 
-  it('takes nothing away unless it is told to', async () => {
+  it('removes no files unless requested', async () => {
     const { push, pushed } = operator('forgotten', { 'shop.yaml': 'a' });
     await push('--from', 'fleet');
     expect(await push()).toMatch(/^3 [^]*lab\/shop\.yaml/);
@@ -88,22 +88,22 @@ describe('rackwright platform push, to a real registry', () => {
   });
 
   it.each([
-    ['that is not there', {}, /no file in it/],
-    ['with keys of the cluster', { 'lab.talosconfig': 'a' }, /holds keys/],
+    ['that does not exist', {}, /no file in it/],
+    ['that contains cluster credentials', { 'lab.talosconfig': 'a' }, /holds keys/],
     ['in which Flux would not find the platform', { 'kustomization.yaml': 'resources:\n- apps\n' }, /lacks a line/],
-  ])('refuses a folder %s', async (_, own, says) => {
+  ])('rejects a folder %s', async (_, own, says) => {
     const { push, pushed } = operator('unfit', own);
     expect(await push('--from', 'fleet', '--prune')).toMatch(says);
     expect(await pushed()).toEqual([]);
   });
 
-  it('says that a password is refused, and not which', async () => {
+  it('reports a rejected password without printing it', async () => {
     const said = await operator('closed', {}, { password: 'wrong horse' }).push();
     expect(said).toMatch(/^1 [^]*401 authentication required[^]*RACKWRIGHT_REGISTRY_USER/);
     expect(said).not.toContain('horse');
   });
 
-  it('gets a token with its login where the registry asks for one', async () => {
+  it('exchanges its login for a token if the registry requires one', async () => {
     const asked: HttpRequest[] = [];
     const giver = await nodeNetwork.serveHttp({ address: '127.0.0.1', port: 0 }, async (request) => {
       asked.push(request);

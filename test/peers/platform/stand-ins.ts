@@ -9,7 +9,7 @@ export const definitions = readdirSync(folder).flatMap((name) =>
   parseManifests(readFileSync(new URL(name, folder), 'utf8'), name),
 );
 
-/** One pod, or one on each node. With the label `broken` it never gets ready. */
+/** A workload with one pod, or one pod per node. With the label `broken` it never becomes ready. */
 export function workload(
   kind: string,
   name: string,
@@ -29,7 +29,7 @@ export function workload(
   };
 }
 
-/** What the real one brings, by kind and name. Definitions are the real ones, of the kinds that we make objects of. */
+/** Stubs for the objects of the real chart, by kind and name. CRDs are the real ones, for the kinds that we create. */
 function objectsOf(id: string, namespace: string): readonly KubeObject[] {
   return chartFacts(id).objects.flatMap(({ kind, name }): KubeObject[] => {
     const ofCertManager = (spec: object) => [
@@ -46,7 +46,10 @@ function objectsOf(id: string, namespace: string): readonly KubeObject[] {
 const textOf = (objects: readonly object[]) => objects.map((one) => `---\n${JSON.stringify(one)}\n`).join('');
 const isDefinition = ({ kind }: KubeObject) => kind === 'CustomResourceDefinition';
 
-/** A chart in the place of a component's. It tells its version and values in a ConfigMap, and fails with the value `refuse`. */
+/**
+ * A stub for a component's chart. It reports its version and values in a ConfigMap, and fails if the value `refuse` is
+ * set.
+ */
 export function standInChart(id: string, { name, version }: Chart): SourceFiles {
   const objects = objectsOf(id, '{{ .Release.Namespace }}');
   return {
@@ -62,7 +65,7 @@ data: { version: {{ quote .Chart.AppVersion }}, values: {{ toJson .Values | quot
   };
 }
 
-/** A file in the place of a component's manifest. Beside a chart it has only definitions. */
+/** A stub for a component's manifest. If the component also has a chart, the manifest holds only CRDs. */
 export function standInManifest({ id, chart, namespace }: Component): string {
   const name =
     chartFacts(id).objects.find(({ kind }) => kind === 'Namespace')?.name ?? namespace?.name ?? 'kube-system';

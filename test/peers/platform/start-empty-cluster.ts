@@ -18,7 +18,10 @@ import { workload } from './stand-ins.ts';
 
 export const soon = { timeout: 420_000, interval: 2000 };
 
-/** A cluster as Talos leaves it: real API server and controller-manager, one node, and a CoreDNS that has no network. */
+/**
+ * Starts a cluster as Talos leaves it: a real API server and controller manager, one node, and a CoreDNS that waits for
+ * the CNI.
+ */
 export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDisposableStack) {
   const controlPlane = await buildControlPlane();
   const cluster = await startFluxCluster(controlPlane, programs);
@@ -52,7 +55,7 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
     }
   });
 
-  // Each revision goes down a dozen layers, one look after another.
+  // Each revision passes through a dozen layers, with one dependency poll for each.
   const manifest = JSON.parse(
     JSON.stringify(cluster.manifest).replaceAll('dependency=5s', 'dependency=2s'),
   ) as KubeObject[];
@@ -60,7 +63,7 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
   let pod: Promise<unknown> | undefined;
   return {
     client,
-    /** The steps of `up` from here on; all runs have one journal. */
+    /** Runs the remaining steps of `up`. All runs share one journal. */
     async up(spec: RackSpec, through: KubeClient = client, hasVolumes = false) {
       const plan = handOffPlan({
         spec,
@@ -80,7 +83,7 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
       await pod;
       return run;
     },
-    /** As `flux reconcile source`, which spares the minute until it looks by itself. */
+    /** Like `flux reconcile source`: avoids waiting a minute for the next poll. */
     fetchNow(source: FluxSource) {
       const { apiVersion, kind, metadata } = fluxObjects(source).source;
       const annotations = { 'reconcile.fluxcd.io/requestedAt': crypto.randomUUID() };

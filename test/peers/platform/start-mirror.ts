@@ -5,7 +5,7 @@ import { encodeArtifact } from '../../../installer/artifact/encode-artifact.ts';
 import { startFluxSource } from '../flux-controllers/start-flux-source.ts';
 import { standInChart, standInManifest } from './stand-ins.ts';
 
-/** A stand-in for every chart and manifest of the catalog: in a registry, as files, and in a Helm repository beside those. */
+/** Serves a stub for every chart and manifest of the catalog: from a registry, as files, and from a Helm repository. */
 export async function startMirror(program: string, opened: AsyncDisposableStack) {
   const server = await startFluxSource(program);
   opened.defer(() => server.stop());

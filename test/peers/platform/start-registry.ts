@@ -8,7 +8,9 @@ import { startPart } from '../kube-apiserver/start-control-plane.ts';
 export const login = { user: 'operator', password: 'right horse' };
 const bcrypt = '$2b$04$ATgU4.LbYeJeDlFgoCYFq.KIDaWQFEy/Gl87E/bk3x16VkUaWuXXG';
 
-/** The registry of the CNCF's project Distribution, as HOST:PORT. It asks for that login, or for a token `from` somebody else. */
+/**
+ * Starts the CNCF Distribution registry and returns its HOST:PORT. It requires `login`, or a token from `tokens.from`.
+ */
 export async function startRegistry(opened: AsyncDisposableStack, tokens?: { from: string }): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-registry-'));
   opened.defer(() => rm(folder, { recursive: true }));
@@ -25,7 +27,7 @@ export async function startRegistry(opened: AsyncDisposableStack, tokens?: { fro
   return host;
 }
 
-/** That login as the Secret `registry` for Flux, and its namespace. */
+/** `login` as the Secret `registry` for Flux, with its namespace. */
 export const loginSecret = (host: string) => [
   { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'flux-system' } },
   {

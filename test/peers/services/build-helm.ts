@@ -1,4 +1,4 @@
 import { buildGo } from '../build-go.ts';
 
-/** A program that does `helm template` by Helm's own code, in the version that Flux has built in. */
+/** Builds a program that runs `helm template` with the Helm version that Flux embeds. */
 export const buildHelm = (): Promise<string> => buildGo('flux-controllers');

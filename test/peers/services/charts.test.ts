@@ -18,7 +18,7 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
     objects = await renderEveryOrder(rack);
   });
 
-  it('makes all that its Kustomization waits for, but for what the operator of Redis makes', () => {
+  it('creates everything that its Kustomization waits for, except what the Redis operator creates', () => {
     const made = [...objects, ...everyOrder(rack)].map((one) => JSON.stringify(referenceTo(one)));
     const watched = everyOrder(rack).flatMap((one) => digList(one, 'spec', 'healthChecks'));
     const others = watched.filter((one) => !made.includes(JSON.stringify(one)));
@@ -37,7 +37,7 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
     expect(objects.filter(({ metadata }) => metadata.annotations?.['helm.sh/resource-policy'] !== 'keep')).toEqual([]);
   });
 
-  it('has names that still fit with what Flux and the operators put around them', () => {
+  it('has names that stay within limits after Flux and the operators extend them', () => {
     for (const { kind, metadata } of objects) {
       expect([kind, metadata.name, metadata.name.length <= 63]).toEqual([kind, metadata.name, true]);
     }
@@ -48,7 +48,7 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
     expect(keepers).toHaveLength(nodes < 3 ? 1 : 3);
   });
 
-  it('has no more copies than there are nodes for them', () => {
+  it('has no more replicas than nodes', () => {
     const counts = objects.flatMap((one) => ['replicas', 'instances'].map((key) => dig(one, 'spec', key)));
     const asked = counts.filter((count) => typeof count === 'number');
     expect(Math.max(...asked)).toBe(Math.min(3, nodes));
@@ -57,19 +57,19 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
 
 describe('the schema of a chart', () => {
   it.each<[string, string, Record<string, string | number>]>([
-    ['postgres', 'more copies than nodes', { replicas: 4 }],
-    ['postgres', 'a single copy on the disk of one node', { volumes: 'local', replicas: 1 }],
+    ['postgres', 'more replicas than nodes', { replicas: 4 }],
+    ['postgres', 'a single replica on local storage', { volumes: 'local', replicas: 1 }],
     ['postgres', 'a size without a unit', { size: 20 }],
-    ['postgres', 'a value that it does not have', { sise: '20Gi' }],
+    ['postgres', 'an unknown value', { sise: '20Gi' }],
     ['clickhouse', 'too little memory to start', { memory: '2047Mi' }],
     ['kafka', 'an even number of voters', { replicas: 2 }],
-    ['redis', 'no processor', { cpu: 0 }],
-    ['vm', 'a type that there is not', { type: 'u1.huge' }],
+    ['redis', 'no CPU', { cpu: 0 }],
+    ['vm', 'an unknown type', { type: 'u1.huge' }],
     ['vm', 'a second line', { key: 'ssh-rsa AAAA\nruncmd: [id]' }],
-    ['disk', 'the end of a text', { image: "https://a/'}" }],
-    ['vpn', 'a port that there is not', { port: 65_536 }],
-    ['balancer', 'settings among its targets', { targets: 'web:443 backup' }],
-  ])('of %s refuses %s, in Helm as in the command', async (kind, _, values) => {
+    ['disk', 'a closing quote', { image: "https://a/'}" }],
+    ['vpn', 'a port out of range', { port: 65_536 }],
+    ['balancer', 'options among its targets', { targets: 'web:443 backup' }],
+  ])('of %s rejects %s, both in Helm and in the command', async (kind, _, values) => {
     const [key = ''] = Object.keys(values);
     await expect(renderReleases(order(kind), fullRack, values)).rejects.toThrow(new RegExp(`of the schema[^]*${key}`));
     const typed = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)]));
@@ -77,14 +77,14 @@ describe('the schema of a chart', () => {
   });
 });
 
-describe('strange names', () => {
-  it.each(['null', 'true', 'e1'])('such as %s stay texts', async (name) => {
+describe('unusual names', () => {
+  it.each(['null', 'true', 'e1'])('such as %s stay strings', async (name) => {
     const objects = await renderReleases(order('vpn', { host: name }, name), fullRack);
     expect(of(objects, 'Service')[0]?.metadata.name).toBe(`vpn-${name}`);
     expect(JSON.stringify(objects)).toContain(`{"name":"SB_PUBLIC_IP","value":"${name}"}`);
   });
 
-  it('in the address of an image reach the disk as they are', async () => {
+  it('in an image URL reach the disk unchanged', async () => {
     const image = 'https://[2001:db8::1]/a,b.img?c=%20&d=*#e';
     expect(await renderReleases(order('disk', { image }), fullRack)).toMatchObject([
       { spec: { source: { http: { url: image } } } },

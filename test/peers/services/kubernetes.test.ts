@@ -18,8 +18,8 @@ async function orderedWith(values: Readonly<Record<string, string>>) {
 
 const find = (objects: readonly KubeObject[], kind: string) => objects.find((one) => one.kind === kind);
 
-describe('a cluster of a tenant', () => {
-  it('is only applied once its etcd has made the Secrets that Kamaji wants to see', async () => {
+describe('a tenant cluster', () => {
+  it('is applied only after its etcd has created the Secrets that Kamaji needs', async () => {
     const { flux, first, own } = await orderedWith({});
     const [before, after] = flux;
     expect(digList(after, 'spec', 'dependsOn')).toContainEqual({ name: before?.metadata.name });
@@ -32,7 +32,7 @@ describe('a cluster of a tenant', () => {
     expect(dig(find(own, 'DataStore'), 'spec', 'endpoints')).toEqual([`${etcd}-client.tenant-shop.svc:2379`]);
   });
 
-  it('has workers of the version of its control plane', async () => {
+  it('has workers with the version of its control plane', async () => {
     const { own } = await orderedWith({ version: 'v1.33.5', workers: '7' });
     expect(digText(find(own, 'KamajiControlPlane'), 'spec', 'version')).toBe('1.33.5');
     const workers = find(own, 'MachineDeployment');
@@ -43,14 +43,14 @@ describe('a cluster of a tenant', () => {
     expect(JSON.stringify(find(own, 'KubevirtMachineTemplate'))).toContain('container-disk:v1.33.5"');
   });
 
-  it('has another template for other workers, because one cannot change', async () => {
+  it('gets a new machine template when its workers change, because templates are immutable', async () => {
     const [small, large] = [await orderedWith({}), await orderedWith({ type: 'u1.large' })];
     const name = find(large.own, 'KubevirtMachineTemplate')?.metadata.name;
     expect(name).not.toBe(find(small.own, 'KubevirtMachineTemplate')?.metadata.name);
     expect(find(large.own, 'MachineDeployment')).toHaveProperty('spec.template.spec.infrastructureRef.name', name);
   });
 
-  it('gets its network from Flux here, by its own kubeconfig', async () => {
+  it('gets its CNI from the host cluster\'s Flux, through its own kubeconfig', async () => {
     const release = find((await orderedWith({})).own, 'HelmRelease');
     expect(release?.metadata.namespace).toBe('tenant-shop');
     expect(dig(release, 'spec', 'kubeConfig')).toEqual({ secretRef: { name: 'kubernetes-prod-kubeconfig' } });

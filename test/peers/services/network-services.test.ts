@@ -15,12 +15,12 @@ async function rendered(kind: string, values: Readonly<Record<string, string>>) 
   return { find, workload, settings };
 }
 
-describe('what the outside reaches', () => {
+describe('externally reachable services', () => {
   it.each([
     ['balancer', { targets: '203.0.113.7:443' }, '443', ['TCP']],
     ['http-cache', { origin: 'https://www.example.org' }, '80', ['TCP']],
     ['vpn', { host: 'vpn.example.org' }, '443', ['TCP', 'UDP']],
-  ])('%s is let in exactly where its pods answer', async (kind, values, port, protocols) => {
+  ])('%s allows ingress only on the ports of its pods', async (kind, values, port, protocols) => {
     const { find, workload } = await rendered(kind, values);
     const ports = digList(find('Service'), 'spec', 'ports');
     expect(ports.map((one) => [String(dig(one, 'port')), dig(one, 'protocol')])).toEqual(
@@ -36,28 +36,28 @@ describe('what the outside reaches', () => {
   });
 });
 
-describe('a balancer', () => {
-  it('finds a Service of its tenant by a name without a dot', async () => {
+describe('a load balancer', () => {
+  it('resolves a name without a dot to a Service of its tenant', async () => {
     const { settings } = await rendered('balancer', { targets: 'web:8443,www.example.org:443' });
     expect(settings).toContain('server target-1 web.tenant-shop.svc.cluster.local:8443\n');
     expect(settings).toContain('server target-2 www.example.org:443\n');
   });
 
   it.each(['web', 'web:0', 'web:65536', 'web:443,', 'http://web:80', 'Web:443', 'web:443 check'])(
-    'refuses the target %s',
+    'rejects the target %s',
     (targets) => expect(() => order('balancer', { targets })).toThrow(/--set targets: must be names or addresses/),
   );
 });
 
 describe('an HTTP cache', () => {
-  it('keeps less than its volume has room for', async () => {
+  it('limits the cache to less than the size of its volume', async () => {
     const { settings } = await rendered('http-cache', { origin: 'http://web:8080', size: '10Gi' });
     expect(settings).toContain('max_size=8192m');
     expect(settings).toContain('set $origin http://web.tenant-shop.svc.cluster.local:8080;');
   });
 
   it.each(['www.example.org', 'https://www.example.org/', 'https://a;b', 'ftp://a'])(
-    'refuses the origin %s',
+    'rejects the origin %s',
     (origin) =>
       expect(() => order('http-cache', { origin })).toThrow(/--set origin: must be the address of a web server/),
   );

@@ -24,7 +24,9 @@ afterAll(() => opened.disposeAsync());
 
 const [name, namespace] = ['postgres-orders', 'tenant-shop'];
 
-/** The charts of a rack of so many nodes and an order that was edited by hand, without the layers that it would wait for. */
+/**
+ * The charts of a rack with this many nodes and a hand-edited service instance, without the layers that it depends on.
+ */
 async function deliver(source: FluxSource, nodes: number, edit = (text: string) => text) {
   const rack = {
     ...rackWith({ with: ['postgres-operator'], without: ['metallb'] }, nodes),
@@ -40,9 +42,9 @@ async function deliver(source: FluxSource, nodes: number, edit = (text: string) 
   return server.push('fleet', 'main', tree);
 }
 
-describe.concurrent("a database that was ordered, with Flux' own controllers", { timeout: 1_200_000 }, () => {
+describe.concurrent('a database instance, with the real Flux controllers', { timeout: 1_200_000 }, () => {
   it.each(['git', 'a registry'])(
-    'comes from our chart in %s, takes no value that the rack has no room for until it has, and outlives its release',
+    'installs from our chart in %s, rejects more replicas than the rack has nodes until it grows, and outlives its release',
     async (from) => {
       const host = `127.0.0.1:${server.port}`;
       const source: FluxSource =

@@ -13,7 +13,10 @@ export const fullRack = rackWith({ profile: 'full' });
 const isRelease = ({ kind }: KubeObject) => kind === 'HelmRelease';
 const charts = new WeakMap<RackSpec, ReturnType<typeof serviceCharts>>();
 
-/** What `helm template` makes of the releases among these objects, with values that somebody has `edited` by hand. */
+/**
+ * Renders the HelmReleases among these objects with `helm template`. `edited` simulates values that were changed by
+ * hand.
+ */
 export async function renderReleases(
   objects: readonly KubeObject[],
   rack: RackSpec,
@@ -46,7 +49,7 @@ export async function renderReleases(
 
 export const renderEveryOrder = (rack: RackSpec): Promise<KubeObject[]> => renderReleases(everyOrder(rack), rack);
 
-/** What `service new KIND prod --tenant shop` writes. */
+/** The objects that `service new KIND prod --tenant shop` writes. */
 export function order(
   kind: string,
   typed: Readonly<Record<string, string>> = {},

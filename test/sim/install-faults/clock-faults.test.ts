@@ -6,8 +6,8 @@ import { allWipes, type SiteWish, visitSite, wipesOf, withFault } from '../site/
 let number = 125;
 const at = (options: SiteWish, visit: (site: Site) => Promise<void>) => visitSite(++number, options, visit);
 
-describe('rackwright up, when clocks are wrong', () => {
-  it.concurrent('writes no machine whose clock is wrong, and says by how much', () =>
+describe('rackwright up with clock skew', () => {
+  it.concurrent('installs no machine whose clock is wrong, and reports the offset', () =>
     at({ change: withFault('node-2', { kind: 'clock-skew', seconds: 3600, timeServer: 'agrees' }) }, async (site) => {
       const run = await site.up(['--dry-run']);
       const checks = run.events.flatMap((event) =>
@@ -32,7 +32,7 @@ describe('rackwright up, when clocks are wrong', () => {
       expect(wipesOf(site, 'node-2')).toBe(0);
     }));
 
-  it.concurrent('sees that a clock is ahead although no time server is there to ask', () =>
+  it.concurrent('detects a clock that is ahead without an NTP server', () =>
     at({ change: withFault('cp-2', { kind: 'clock-skew', seconds: 7200 }) }, async (site) => {
       const run = await site.up(['--dry-run']);
       expect(run.events).toContainEqual(
@@ -44,7 +44,7 @@ describe('rackwright up, when clocks are wrong', () => {
       expect(allWipes(site)).toBe(0);
     }));
 
-  it.concurrent.each([-3600, 3600])('waits for the time server of a control plane that is %i s off', (seconds) =>
+  it.concurrent.each([-3600, 3600])('waits for NTP sync on a control plane that is %i s off', (seconds) =>
     at({ change: withFault('cp-1', { kind: 'clock-skew', seconds, timeServer: { setsInBoot: 2 } }) }, async (site) => {
       const run = await site.up(['--yes', '--confirm', 'demo', '--override', 'clock@cp-1=a time server is on its way']);
       expectExit(run, 0);

@@ -11,14 +11,16 @@ const names = ['cp-1', 'node-1'] as const;
 const speed = 20;
 let number = 190;
 
-/** What goes wrong in one life of a rack. Smaller is simpler: fast-check takes parts away until the rest still fails. */
+/**
+ * The faults injected into one install. On a failure, fast-check shrinks the schedule to the smallest that still fails.
+ */
 interface Schedule {
   readonly faults: readonly { readonly machine: (typeof names)[number]; readonly fault: MachineFault }[];
-  /** The UUID of this one is on the machine that nobody knows, too. */
+  /** The unknown machine has the same UUID as this machine. */
   readonly twin: (typeof names)[number] | undefined;
-  /** SIGKILL after so many records, run by run. */
+  /** For each run, the number of journal records after which it gets SIGKILL. */
   readonly kills: readonly number[];
-  /** The power of the machine fails once, when this step is begun. */
+  /** The machine loses power once, when this step starts. */
   readonly powerCut: { readonly machine: (typeof names)[number]; readonly step: string } | undefined;
 }
 
@@ -45,7 +47,7 @@ const schedules: fc.Arbitrary<Schedule> = fc.record({
   ),
 });
 
-/** Kinds that a few drawn schedules may leave out. */
+/** Fault kinds that a small random sample may miss. */
 const examples: [Schedule][] = [
   [
     {
@@ -108,8 +110,8 @@ async function live({ faults, twin, kills, powerCut }: Schedule) {
   }
 }
 
-describe('rackwright up, whatever goes wrong', () => {
-  it('ends with a cluster or with a fault that has a name, and never wipes or bootstraps twice', async () => {
+describe('rackwright up under random faults', () => {
+  it('ends with a cluster or a named fault, and never wipes or bootstraps twice', async () => {
     const property = fc.asyncProperty(schedules, async (schedule) => {
       const { runs, statistics } = await live(schedule);
       for (const [name, { wipes }] of statistics.machines) {

@@ -9,8 +9,8 @@ import { allWipes, type SiteWish, visitSite, wipesOf, withFault, withMachine } f
 let number = 100;
 const at = (options: SiteWish, visit: (site: Site) => Promise<void>) => visitSite(++number, options, visit);
 
-describe('rackwright up, when things go wrong', () => {
-  it.concurrent('gets through a network that loses one packet in ten', () =>
+describe('rackwright up under faults', () => {
+  it.concurrent('succeeds with 10% packet loss', () =>
     at(
       {
         change: (scenario) => ({
@@ -24,7 +24,7 @@ describe('rackwright up, when things go wrong', () => {
       },
     ));
 
-  it.concurrent('never touches a machine that is not in the rack file, and shows it', () =>
+  it.concurrent('reports a machine that is not in the rack file, and never touches it', () =>
     at({}, async (site) => {
       const run = await site.up();
       expectExit(run, 0);
@@ -35,7 +35,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(wipesOf(site, 'stranger')).toBe(0);
     }));
 
-  it.concurrent('writes nothing when a machine does not come up, names it, and says that it can be resumed', () =>
+  it.concurrent('writes nothing if a machine does not boot, names it, and reports that the run can be resumed', () =>
     at({ change: withFault('node-2', { kind: 'dead' }) }, async (site) => {
       const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '3']);
       expectExit(run, 6);
@@ -45,7 +45,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(allWipes(site)).toBe(0);
     }));
 
-  it.concurrent('does not install a second time by itself after a failed install, and does when it is told to', () =>
+  it.concurrent('repeats a failed install only with --retry', () =>
     at({ change: withFault('node-2', { kind: 'install-fails', times: 1 }) }, async (site) => {
       const run = await site.up();
       expectExit(run, 1);
@@ -69,7 +69,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(wipesOf(site, 'node-1')).toBe(1);
     }));
 
-  it.concurrent('sends no config to a machine on which an old Talos would take it, even when told to', () =>
+  it.concurrent('sends no config to a machine with an old Talos install, even with --retry', () =>
     at({ change: withFault('node-2', { kind: 'back-in-maintenance', times: 1 }) }, async (site) => {
       const run = await site.up();
       expectExit(run, 1);
@@ -86,7 +86,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(site.rack.statistics().machines.get('node-2')?.appliedConfigs).toBe(1);
     }));
 
-  it.concurrent('leaves when the system ends it, and does not go on with another cluster than it began with', () =>
+  it.concurrent('exits on SIGTERM, and refuses to resume with different cluster settings', () =>
     at({}, async (site) => {
       const first = await site.up(undefined, {
         onEvent: (event, interrupt) => {
@@ -104,7 +104,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(site.rack.statistics().bootstraps).toBe(0);
     }));
 
-  it.concurrent('holds two machines with one UUID, and says how to tell them apart', () =>
+  it.concurrent('holds two machines with the same UUID, and says how to distinguish them', () =>
     at(
       {
         change: (scenario) => {
@@ -120,7 +120,7 @@ describe('rackwright up, when things go wrong', () => {
       },
     ));
 
-  it.concurrent('refuses a disk selector that fits two disks, with its place in the rack file', () =>
+  it.concurrent('rejects a disk selector that matches two disks, with its position in the rack file', () =>
     at({ changeFile: (text) => replaceDisk(text, 'node-1', 'minSizeGB: 1000') }, async (site) => {
       const run = await site.up();
       expectExit(run, 4);
@@ -134,7 +134,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(allWipes(site)).toBe(0);
     }));
 
-  it.concurrent('says which interfaces there are when the one of the rack file is not', () =>
+  it.concurrent('lists the available interfaces if the configured one does not exist', () =>
     at({ changeFile: (text) => text.replace('interface: lo', 'interface: nosuch0') }, async (site) => {
       const run = await site.up();
       expectExit(run, 1);
@@ -160,7 +160,7 @@ describe('rackwright up, when things go wrong', () => {
     }),
   );
 
-  it.concurrent('lets no step start again that was never started', () =>
+  it.concurrent('rejects --retry for a step that never started', () =>
     at({}, async (site) => {
       const run = await site.up(['--yes', '--confirm', 'demo', '--retry', 'install/node-1']);
       expectExit(run, 4);
@@ -178,7 +178,7 @@ describe('rackwright up, when things go wrong', () => {
       await expect(site.journal()).rejects.toThrow('ENOENT');
     }));
 
-  it.concurrent('takes --yes for a yes, but not for the loss of data', () =>
+  it.concurrent('accepts --yes as approval, but not for data loss', () =>
     at({}, async (site) => {
       const run = await site.up(['--yes']);
       expectExit(run, 3);
@@ -186,7 +186,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(allWipes(site)).toBe(0);
     }));
 
-  it.concurrent('finishes what is in flight at Ctrl-C, says how to resume, and resumes', () =>
+  it.concurrent('finishes running steps on Ctrl-C, prints how to resume, and resumes', () =>
     at({}, async (site) => {
       const run = await site.up(undefined, {
         onEvent: (event, interrupt) => {
@@ -207,7 +207,7 @@ describe('rackwright up, when things go wrong', () => {
       expect(allWipes(site)).toBe(6);
     }));
 
-  it.concurrent('lets one operator write at a time, and the others look on', () =>
+  it.concurrent('allows one writer at a time, and lets other operators watch', () =>
     at({}, async (site) => {
       let second: Promise<SiteRun> | undefined;
       let watching: Promise<SiteRun> | undefined;

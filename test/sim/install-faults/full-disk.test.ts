@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { expectExit, faultsOf } from '../site/expect-exit.ts';
 import { allWipes, visitSite } from '../site/visit-site.ts';
 
-it('a disk that fills in the middle of an install stops it with its reason, and the same command goes on from the journal', () =>
+it('a full disk stops an install with a clear fault, and the same command resumes from the journal', () =>
   visitSite(201, {}, async (site) => {
     const stopped = await site.up(undefined, { fullAfter: 20 });
     expectExit(stopped, 1, 'platform/file-failed');

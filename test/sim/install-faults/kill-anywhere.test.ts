@@ -3,7 +3,7 @@ import { expectExit } from '../site/expect-exit.ts';
 import { killPoints } from '../site/sampling.ts';
 import { type Site, startSite } from '../site/start-site.ts';
 
-/** What must be equal however often the installer was killed on the way. */
+/** The end state, which must not depend on how often the installer was killed. */
 async function endState(site: Site) {
   const { machines, bootstraps, etcdMembers } = site.rack.statistics();
   const kubeconfig = await site.file('demo.kubeconfig');
@@ -20,10 +20,13 @@ async function endState(site: Site) {
 }
 
 const speed = 20;
-/** Records that an uninterrupted run of the demo writes; the first test fails when this is not so any more. */
+/** The number of records that an uninterrupted demo install writes. The first test fails if it changes. */
 const recordsOfARun = 53;
 
-/** Each has a life of its own, with two starts of the command: with RACKWRIGHT_EVERY_RECORD=1 all of them, else every tenth. */
+/**
+ * Each kill point gets its own rack and two runs. RACKWRIGHT_EVERY_RECORD=1 tests all of them; otherwise every tenth is
+ * tested.
+ */
 const { first: offset, every: step } = killPoints('kill-anywhere', 10);
 const killed = Array.from({ length: recordsOfARun }, (_, index) => index + 1).filter(
   (record) => record % step === offset % step,
@@ -43,8 +46,8 @@ const uninterrupted = (async () => {
   }
 })();
 
-describe('rackwright up, killed after any record of its journal', () => {
-  it('needs no second start when nothing kills it', async () => {
+describe('rackwright up, killed after any journal record', () => {
+  it('finishes in one run if it is not killed', async () => {
     const { run, state, records } = await uninterrupted;
     expectExit(run, 0);
     expect(run.events.at(-1)).toMatchObject({ type: 'run.finished', outcome: 'handed off to Flux' });
@@ -58,7 +61,7 @@ describe('rackwright up, killed after any record of its journal', () => {
     expect(counts.filter((count) => count > 0)).toEqual(Array(6).fill(1));
   });
 
-  it.concurrent.each(killed)('ends in the same state after a SIGKILL behind record %i', async (record) => {
+  it.concurrent.each(killed)('reaches the same state after a SIGKILL at record %i', async (record) => {
     const site = await startSite({ number: Math.ceil(record / step), speed });
     try {
       const first = await site.up(undefined, { killAfter: record });

@@ -5,10 +5,10 @@ import { isExhaustive, killPoints } from '../site/sampling.ts';
 import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 
 /**
- * The same rack in every supported Talos and with one, three and five control planes, each in one life from blank disks to
- * the hand-off, in which a SIGKILL follows every sixth record of the journal. In kill-anywhere.test.ts a record has a life of
- * its own, in which nothing else goes wrong. With RACKWRIGHT_EVERY_RECORD=1 every Talos has every size, else one of them, and a SIGKILL
- * follows every single record.
+ * Installs the same rack with each supported Talos version and with one, three and five control planes, from blank
+ * disks to the hand-off, with a SIGKILL after every sixth journal record. kill-anywhere.test.ts tests each kill point
+ * in isolation instead. With RACKWRIGHT_EVERY_RECORD=1, every version runs at every size and is killed after every
+ * record; otherwise one size is tested.
  */
 const { first, every } = killPoints('kill-matrix', 6);
 const versions = [
@@ -21,7 +21,7 @@ const sizes = versions.flatMap((version, row) =>
   [1, 3, 5].map((controlPlanes, column) => ({
     ...version,
     ...{ controlPlanes, number: 174 + row * 3 + column },
-    // One of them is the whole demo.
+    // One of them is the full demo rack.
     workers: row === 2 && controlPlanes === 3 ? 3 : 1,
   })),
 );
@@ -54,12 +54,12 @@ const expectedState = ({ controlPlanes, workers }: RackSize) => {
   return { wipes: once, configs: once, bootstraps: 1, members: cps, modes: [0o600, 0o600] };
 };
 
-/** One life is some fifty starts of the command, and five of them share the computer. */
+/** One install takes about fifty runs of the command, and five installs share the computer. */
 const timeout = 1_800_000;
 
-describe('rackwright up, killed again and again on its way', () => {
+describe('rackwright up, killed repeatedly', () => {
   it.concurrent.each(lives)(
-    'comes to the same end with $controlPlanes control planes of Talos $talosVersion',
+    'reaches the same state with $controlPlanes control planes on Talos $talosVersion',
     async ({ number, ...size }) => {
       const site = await startSite({
         number,
@@ -74,7 +74,7 @@ describe('rackwright up, killed again and again on its way', () => {
           last = await site.up(undefined, { killAfter: kills === 0 ? first : every, countsNews: true });
         } while (last.signal === 'SIGKILL' && ++kills);
         expectExit(last, 0);
-        // So each of them, or every third, was the last record of a run that was killed.
+        // So every record, or every third, was the last one of a killed run.
         const records = (await site.journal()).map(({ record: { type, step = '' } }) => `${type} ${step}`);
         expect(kills).toBe(1 + Math.floor((new Set(records).size - first) / every));
         expect(await endState(site)).toEqual(expectedState(size));

@@ -7,8 +7,8 @@ import { startSite } from '../site/start-site.ts';
 const size = { controlPlanes: 1, workers: 1 };
 const looping = 'node-1';
 
-describe('an installed machine that boots in circles', () => {
-  it('is frozen at its third network boot, also by a tool that was started again, until it is released', async () => {
+describe('an installed machine in a boot loop', () => {
+  it('is held from its third network boot until it is released, even across a restart of Rackwright', async () => {
     const site = await startSite({
       number: 138,
       speed: 20,
@@ -25,7 +25,7 @@ describe('an installed machine that boots in circles', () => {
     });
     const machine = site.rack.machine(looping);
     const mac = '3c:ec:ef:77:02:21';
-    /** Answers the rack until that has happened. */
+    /** Serves the rack until that event occurs. */
     const serveUntil = (isEnough: (event: StampedEvent) => boolean | Promise<boolean>) =>
       site.run(['serve', 'rack.yaml'], {
         onEvent: (event, interrupt) => void Promise.resolve(isEnough(event)).then((is) => is && interrupt()),
@@ -34,7 +34,7 @@ describe('an installed machine that boots in circles', () => {
       (await site.journal()).filter(({ record }) => record.type === 'machine.netbooted').length;
     const isFrozen = (event: StampedEvent) => event.type === 'machine.held' && event.reason.includes('boot its disk');
     try {
-      // Firmware is asked for Talos once more on the way, since the install was not confirmed by then.
+      // The firmware network-boots Talos once more, because the install was not confirmed yet.
       expectExit(await site.up(), 0);
       expect(await netboots()).toBe(0);
 
@@ -43,7 +43,7 @@ describe('an installed machine that boots in circles', () => {
       const asksOfIt = (event: StampedEvent) => event.type === 'boot.decided' && event.mac === mac;
       const first = await serveUntil(async ({ type }) => {
         const isSecond = type === 'boot.asked' && (await netboots()) === 2;
-        // It would go on booting while the command ends.
+        // Otherwise it would keep booting while the command exits.
         if (isSecond) await machine.powerOff();
         return isSecond;
       });
@@ -66,7 +66,7 @@ describe('an installed machine that boots in circles', () => {
         decision: expect.stringContaining('is installed and has') as string,
       });
 
-      const release = await site.run(['node', 'release', 'rack.yaml', looping, '--reason', 'boot order mended'], {
+      const release = await site.run(['node', 'release', 'rack.yaml', looping, '--reason', 'boot order fixed'], {
         isPlain: true,
       });
       expectExit(release, 0);

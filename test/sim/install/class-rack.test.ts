@@ -8,7 +8,7 @@ const speed = 20;
 const number = 139;
 const size = { controlPlanes: 1, workers: 3 };
 
-/** The workers are not named any more, but chosen by what they are: two of those that have several disks. */
+/** The workers are selected by hardware instead of by name: two of the machines that have several disks. */
 function chooseWorkers(text: string): string {
   const file = parse(resizeRackFile(text, size)) as { machines: { role: string }[] };
   return stringify({
@@ -32,8 +32,8 @@ const startedInstalls = ({ events }: SiteRun) =>
     event.type === 'step.started' && event.step.startsWith('install/') ? [event.machine ?? ''] : [],
   );
 
-describe('rackwright up with machines that a class chooses', () => {
-  it('installs those, and after a SIGKILL the same ones, although another one fits by then', async () => {
+describe('rackwright up with machines selected by a class', () => {
+  it('installs the same machines after a SIGKILL, even if another one matches by then', async () => {
     const site = await startSite({
       number,
       speed,
@@ -46,7 +46,7 @@ describe('rackwright up with machines that a class chooses', () => {
       const killed = await site.up(undefined, {
         onEvent: (event, _, kill) => {
           if (event.type !== 'step.started' || event.step !== 'install/storage-1') return;
-          // A third machine that fits comes up once the two are chosen.
+          // A third matching machine boots after the two were selected.
           late.powerOn();
           kill();
         },

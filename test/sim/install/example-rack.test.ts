@@ -14,7 +14,7 @@ import { shareTime } from '../../../simulator/time/shared-time.ts';
 const speed = 10;
 const gigabyte = 10n ** 9n;
 
-/** The example as it is shipped, on loopback: only where its machines and this computer are is another place. */
+/** The example as shipped, with only its addresses and interface moved to loopback. */
 const onLoopback = (text: string) =>
   text
     .replaceAll('10.20.0.', '127.106.210.')
@@ -35,10 +35,10 @@ const disk = (wish: Partial<DiskScenario> & Pick<DiskScenario, 'name'>): DiskSce
   ...wish,
 });
 
-/** The three servers that the example means, each with a second disk that its selector must not fit. */
+/** The three servers of the example, each with a second disk that its selector must not match. */
 function serverOf(index: number, bootDisk: DiskScenario): MachineScenario {
   const mac = parseMac(`3c:ec:ef:6a:10:0${index}`);
-  if (mac === undefined) throw new RangeError('that is no MAC address');
+  if (mac === undefined) throw new RangeError('not a MAC address');
   return {
     name: `cp-${index}`,
     mac,
@@ -55,7 +55,7 @@ function serverOf(index: number, bootDisk: DiskScenario): MachineScenario {
 describe('the rack file of examples/three-nodes', () => {
   let folder: string;
   let rack: SimRack;
-  /** Of the command and of the rack, both in this process. */
+  /** The clock of both the command and the rack, which run in this process. */
   const time = shareTime({ speed });
   const run = async (...argv: string[]) => {
     let told = '';
@@ -76,7 +76,7 @@ describe('the rack file of examples/three-nodes', () => {
     const lines = told.split('\n').filter((line) => line !== '');
     return { exitCode, events: lines.map((line) => JSON.parse(line) as StampedEvent) };
   };
-  /** No name server is there: what the check says of that is overridden, by its id. */
+  /** There is no DNS server, so that check is overridden by its id. */
   const up = () =>
     run(...['up', 'rack.yaml', '--yes', '-o', 'json'], ...['--override', 'dns=there is no name server on loopback']);
 
@@ -107,7 +107,7 @@ describe('the rack file of examples/three-nodes', () => {
     await rm(folder, { recursive: true, force: true });
   });
 
-  it('brings its three servers from their network boot to a cluster that Flux takes over', async () => {
+  it('takes its three servers from network boot to the Flux hand-off', async () => {
     const { exitCode, events } = await up();
     const last = events.at(-1);
     expect([exitCode, last?.type === 'run.finished' ? last.fault : last]).toEqual([0, undefined]);
@@ -127,7 +127,7 @@ describe('the rack file of examples/three-nodes', () => {
     }
   });
 
-  it('has nothing left to do when the same command runs again', async () => {
+  it('changes nothing on a second run', async () => {
     const { exitCode, events } = await up();
     expect(exitCode).toBe(0);
     expect(events.filter(({ type }) => type === 'step.started')).toEqual([]);

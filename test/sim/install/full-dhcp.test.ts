@@ -7,7 +7,10 @@ import { startSite } from '../site/start-site.ts';
 const number = 137;
 const size = { controlPlanes: 1, workers: 1 };
 
-/** Nobody else gives addresses; cp-1 is known by its UUID, so that DHCP cannot know it, and node-1 by its MAC address. */
+/**
+ * There is no other DHCP server. cp-1 is identified by UUID, so DHCP cannot recognize it; node-1 is identified by MAC
+ * address.
+ */
 function servingAddresses(text: string): string {
   const file = parse(resizeRackFile(text, size)) as {
     boot: object;
@@ -23,7 +26,7 @@ function servingAddresses(text: string): string {
 }
 
 describe('rackwright up as the only DHCP server', () => {
-  it('gives each machine the address that it will keep, or one of the pool, and installs it from there', async () => {
+  it('leases each machine its final address or a pool address, and installs it there', async () => {
     const site = await startSite({
       number,
       speed: 20,

@@ -12,7 +12,7 @@ import { type Lab, startLab } from '../../../simulator/lab.fixture.ts';
 import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
 
-/** The commands that look at machines, as an operator types them, before three machines that wait in maintenance mode. */
+/** Runs the inventory commands against three machines in maintenance mode. */
 describe('get machines and describe machine', () => {
   let lab: Lab;
   let home: string;
@@ -46,14 +46,14 @@ describe('get machines and describe machine', () => {
     await rm(home, { recursive: true });
   });
 
-  it('knows nothing before it has looked, and says how to look', async () => {
+  it('lists nothing before a scan, and says how to scan', async () => {
     expect(await list('--cached')).toMatchObject({ items: [], unidentified: [] });
     const { exitCode, out, err } = await run('get', 'machines', '--cached');
     expect([exitCode, out]).toEqual([0, '']);
     expect(err).toMatch(/--address or --scan/);
   });
 
-  it('finds the machines of a subnet, and tells what they are', async () => {
+  it('finds the machines in a subnet and reports their hardware', async () => {
     const { items, unidentified } = await list('--scan', `${lab.leased('cp-1')}/25`);
     expect(unidentified).toEqual([]);
     expect(items.map(({ address }) => address).sort()).toEqual(
@@ -77,7 +77,7 @@ describe('get machines and describe machine', () => {
     }
   });
 
-  it('remembers them, with their age, when they are gone, and sees that they are back', async () => {
+  it('lists cached machines with their age while they are offline, and detects their return', async () => {
     const gone = lab.leased('node-2');
     await lab.rack.machine('node-2').powerOff();
     const { items } = await list();
@@ -92,13 +92,13 @@ describe('get machines and describe machine', () => {
     expect((await list()).items.map(({ state }) => state)).toEqual(['maintenance', 'maintenance', 'maintenance']);
   });
 
-  it('keeps no secret and lets nobody else read what it keeps', async () => {
+  it('stores no secrets and keeps its files private', async () => {
     const file = join(home, '.local/state/rackwright/_machines/inventory.jsonl');
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     expect((await readFile(file, 'utf8')).split('\n')).toHaveLength(4);
   });
 
-  it('tells all of one machine, by its UUID, its MAC address or its address, and in three forms', async () => {
+  it('describes a machine by UUID, MAC address or IP address, in three formats', async () => {
     const [machine] = (await list('--cached')).items;
     const wanted = [machine!.uuid!, machine!.macs[0]!.toUpperCase().replaceAll(':', '-'), machine!.address!];
     for (const name of wanted) {
@@ -113,13 +113,13 @@ describe('get machines and describe machine', () => {
     }
   });
 
-  it('names what it does not know, and exits 4', async () => {
+  it('names an unknown machine and exits with 4', async () => {
     const { exitCode, out, err } = await run('describe', 'machine', 'nobody', '--cached');
     expect([exitCode, out]).toEqual([4, '']);
     expect(err).toMatch(/No machine is known as nobody/);
   });
 
-  it('says who answers and does not tell which machine it is, and who does not answer', async () => {
+  it('reports hosts that answer without identifying themselves, and unreachable hosts', async () => {
     const silent = '127.98.200.1';
     const { unidentified } = await list('--address', silent);
     expect(unidentified).toMatchObject([{ address: silent, reason: expect.stringContaining(silent) as string }]);
@@ -130,13 +130,13 @@ describe('get machines and describe machine', () => {
     [['--scan', '8.8.8.0/30'], 3, /public.*--confirm-scan 8\.8\.8\.0\/30/s],
     [['--scan', '10.0.0.0/8', '--confirm-scan', '10.0.0.0/8'], 4, /too many/],
     [['--address', 'rack'], 4, /IPv4 address/],
-  ])('refuses %j and looks at nothing', async (flags, exitCode, message) => {
+  ])('rejects %j without scanning', async (flags, exitCode, message) => {
     const result = await run('get', 'machines', ...flags);
     expect([result.exitCode, result.out]).toEqual([exitCode, '']);
     expect(result.err).toMatch(message);
   });
 
-  it('tables what there is, a line a machine', async () => {
+  it('prints a table with one row per machine', async () => {
     const table = (await run('get', 'machines', '--cached')).out.split('\n');
     expect(table[0]).toMatch(/^NAME +STATE +ADDRESS +MAC +PRODUCT +CPU +MEMORY +DISKS +AGE$/);
     expect(table).toHaveLength(1 + 3 + 1);
@@ -148,7 +148,7 @@ describe('get machines and describe machine', () => {
     );
   });
 
-  it('names the machines of a rack file, holds strangers, and keeps what it saw with that rack', async () => {
+  it('names the machines of a rack file, holds unknown ones, and stores the inventory with that rack', async () => {
     const fluxManifestPath = resolve('simulator/flux-install.yaml');
     const ports = { dhcp: 1, proxyDhcp: 2, tftp: 3, http: 4 };
     const file = renderDemoRackFile({ ukiPath: 'talos.efi', fluxManifestPath, ports }).replaceAll('127.77.', '127.98.');

@@ -8,11 +8,11 @@ const first = { controlPlanes: 1, workers: 0 };
 const [cp, node] = ['127.187.1.11', '127.187.1.21'];
 const yes = ['--yes', '--confirm', 'demo'];
 
-it('finds machines by their address that wait in maintenance mode and ask for nothing, to plan an install and to add them', () => {
+it('finds machines that are already in maintenance mode by --address, for an install plan and for node add', () => {
   let whole = '';
   const changeFile = (text: string) => (whole = resizeRackFile(text, all));
   return visitSite(187, { change: (scenario) => resizeScenario(scenario, all), changeFile }, async (site) => {
-    // Somebody else has booted them: what was seen then is in a state directory of his own.
+    // Another operator booted them, so those observations are in a different state directory.
     expectExit(await site.run(['plan', 'install', 'rack.yaml', '--out', 'his.json', '--state', 'his']), 2);
     const plan = (...flags: string[]) => site.run(['plan', 'install', 'rack.yaml', '--wait', '1', ...flags]);
     const unseen = await plan();

@@ -31,7 +31,7 @@ const wipes = (site: Site) =>
   [...site.rack.statistics().machines.values()].flatMap((machine) => [...machine.wipes.values()]);
 
 describe('a plan file', () => {
-  it.concurrent('is written without touching anything, applied once, and then there is nothing to do', () =>
+  it.concurrent('is written without side effects, applied once, and then has nothing left to do', () =>
     withSite(async (site) => {
       const planned = await plan(site);
       expectExit(planned, 2);
@@ -66,7 +66,7 @@ describe('a plan file', () => {
       expect(await readFile(join(site.folder, planFile), 'utf8')).toBe(text);
     }));
 
-  it.concurrent('is refused when a machine or the rack file is not as it was, and names what', () =>
+  it.concurrent('is rejected if a machine or the rack file has changed, and names the change', () =>
     withSite(async (site) => {
       expectExit(await plan(site), 2);
       const cp = site.rack.machine('cp-2');
@@ -85,7 +85,7 @@ describe('a plan file', () => {
       expect(wipes(site).filter((count) => count > 0)).toEqual([]);
     }));
 
-  it.concurrent('a failed check stops its machine and no other, until the operator says why it may', () =>
+  it.concurrent('a failed check blocks only its own machine, until it is overridden with a reason', () =>
     withSite(async (site) => {
       await site.changeFile((text) => text.replace('version: v1.13.9', 'version: v1.14.0'));
       const dry = await site.up(['--dry-run']);

@@ -11,13 +11,13 @@ import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 
-/** Flux follows nothing: what is there at the end was installed by `up`. */
+/** Flux has no source, so everything present at the end was installed by `up`. */
 function withPlatform(text: string): string {
   const file = parse(text) as { flux: { manifest: string } };
   const schematic = { customization: { systemExtensions: { officialExtensions: ['siderolabs/drbd'] } } };
   return stringify({
     ...file,
-    // A factory that nobody has, so that nobody outside of this computer is asked for an image.
+    // A nonexistent Image Factory, so that no image is requested from outside this computer.
     talos: { version: 'v1.13.9', factory: 'factory.invalid', schematic },
     flux: { manifest: file.flux.manifest },
     platform: {
@@ -29,7 +29,7 @@ function withPlatform(text: string): string {
 }
 
 describe('rackwright up with a platform and without a repository', () => {
-  it.concurrent('goes on to pools of the disks for data and a volume that was read, also when it is killed on the way there', () => {
+  it.concurrent('creates pools on the data disks and verifies a test volume, even if it is killed on the way', () => {
     const storage: Readonly<Record<string, object>> = { 'node-1': [{ serial: 'S64GNE0T700211' }] };
     const withDisks = (text: string) => {
       const file = parse(text) as { machines: { name: string }[] };
@@ -45,7 +45,7 @@ describe('rackwright up with a platform and without a repository', () => {
       let linstor: Promise<void> | undefined;
       const killed = await site.up(undefined, {
         onEvent(event, _interrupt, kill) {
-          // The simulated Flux installs no chart.
+          // The simulated Flux installs no charts.
           if (event.type === 'step.done' && event.step === 'flux/controllers')
             linstor = site.file('demo.kubeconfig').then(({ text }) => startLinstorController(text));
           if (event.type === 'step.started' && event.step === 'pool/node-1') kill();
@@ -65,7 +65,7 @@ describe('rackwright up with a platform and without a repository', () => {
     });
   });
 
-  it.concurrent('ends with nodes that have a network and every layer in its order, brings what is wished later, and serves a source without tags', async () => {
+  it.concurrent('installs the CNI and every layer in order, applies later additions, and serves a source without tags', async () => {
     const site = await startSite({
       number: 226,
       speed: 20,
@@ -76,7 +76,7 @@ describe('rackwright up with a platform and without a repository', () => {
       const values = join(site.folder, 'values.yaml');
       await writeFile(values, 'replicaCount: 2\n');
       const up = await site.up(undefined, {
-        // Whoever changes a file behind the plan that was shown changes nothing of what is written.
+        // Editing a file after the plan was shown does not affect what is written.
         onEvent: ({ type }) => {
           if (type === 'plan.proposed') void writeFile(values, 'no: [values');
         },
@@ -114,7 +114,7 @@ describe('rackwright up with a platform and without a repository', () => {
       const statusOf = async (path: string) => (await fetch(`http://127.226.0.1:5226/v2/${path}`)).status;
       let answers: Promise<number[]> | undefined;
       await site.up(undefined, {
-        // The simulated Flux reads no artifact, so its layers never come.
+        // The simulated Flux does not read artifacts, so its layers never appear.
         onEvent: (event, interrupt) => {
           if (event.type !== 'step.done' || event.step !== 'flux/hand-off') return;
           answers = Promise.all(['', 'platform/manifests/main'].map(statusOf)).finally(interrupt);

@@ -9,7 +9,7 @@ import { startSite } from '../site/start-site.ts';
 const size = { controlPlanes: 1, workers: 1 };
 const schematic = { customization: { systemExtensions: { officialExtensions: ['siderolabs/drbd'] } } };
 
-/** A factory that nobody has, so that nobody outside of this computer is asked for an image. */
+/** A nonexistent Image Factory, so that no image is requested from outside this computer. */
 const talos = { version: 'v1.13.9', factory: 'factory.invalid', schematic };
 const withPatch = (text: string, value: string): string =>
   stringify({
@@ -19,7 +19,7 @@ const withPatch = (text: string, value: string): string =>
   });
 
 describe('rackwright up with a schematic and patches', () => {
-  it('refuses a patch that changed in the middle of an install, and ends with machines that run the schematic', async () => {
+  it('rejects a patch that changed during the install, and ends with machines that run the schematic', async () => {
     const site = await startSite({
       number: 136,
       speed: 20,

@@ -25,7 +25,7 @@ afterEach(async () => {
   lab = undefined;
 });
 
-/** Waits until Talos on that machine is where it should be. */
+/** Waits until Talos on that machine reaches the stage. */
 const stageNow = (on: Lab, name: string) => observeTalos({ address: on.address(name), keys: on.keys });
 const stage = (on: Lab, name: string, wanted: string) =>
   on.eventually(async () => {
@@ -37,7 +37,7 @@ const stage = (on: Lab, name: string, wanted: string) =>
 const wipesOf = (on: Lab, name: string) => Object.fromEntries(on.rack.statistics().machines.get(name)!.wipes);
 
 describe('a simulated rack', () => {
-  it('goes from DISCOVER to a Kubernetes with ready nodes, and writes one disk of each machine once', async () => {
+  it('goes from DHCPDISCOVER to Ready nodes, and writes one disk of each machine once', async () => {
     const on = await start({ net: 80, controlPlanes: 3, workers: 1 });
     on.rack.powerOn();
     await Promise.all(['cp-1', 'cp-2', 'cp-3', 'node-1'].map((name) => on.install(name)));
@@ -71,7 +71,7 @@ describe('a simulated rack', () => {
     }
   });
 
-  it('has nodes that wait for their pod network, and get it with what Flux applies', async () => {
+  it('has nodes that wait for the CNI until Flux applies it', async () => {
     const on = await start({ net: 89, cni: 'none' });
     on.rack.powerOn();
     await on.install('cp-1');
@@ -94,7 +94,7 @@ describe('a simulated rack', () => {
     await on.eventually(async () => expect((await stage(on, 'cp-1', 'running')).isReady).toBe(true));
   });
 
-  it('keeps what is on its disks when the power goes: the same member comes back, from the disk', async () => {
+  it('keeps its disks across a power loss: the same etcd member boots from disk', async () => {
     const on = await start({ net: 81 });
     on.rack.powerOn();
     await on.install('cp-1');
@@ -109,19 +109,19 @@ describe('a simulated rack', () => {
     await stage(on, 'cp-1', 'running');
     const again = on.client(on.address('cp-1'), on.keys);
     expect(await again.etcdMembers({ local: true })).toEqual([before]);
-    // The first was asked for until it was taken, and may have been refused before.
+    // The first bootstrap was retried until it was accepted, so it may have been rejected earlier.
     const { refusedBootstraps } = on.rack.statistics();
     await expect(again.bootstrap()).rejects.toMatchObject({ code: 'talos/already-exists' });
     expect(wipesOf(on, 'cp-1')).toEqual({ 'cp-1-disk-0': 1, 'cp-1-disk-1': 0 });
     expect(on.rack.statistics()).toMatchObject({ bootstraps: 1, refusedBootstraps: refusedBootstraps + 1 });
   });
 
-  it('becomes two clusters when two control planes are bootstrapped, as in life', async () => {
+  it('splits into two clusters if two control planes are bootstrapped, as real Talos does', async () => {
     const on = await start({ net: 82, controlPlanes: 3, faults: { 'cp-1': [{ kind: 'slow', factor: 8 }] } });
     on.rack.powerOn();
     await Promise.all(['cp-1', 'cp-2'].map((name) => on.install(name)));
     const clients = ['cp-1', 'cp-2'].map((name) => on.client(on.address(name), on.keys));
-    // Both wait for their bootstrap; the slow one is not up before the other one is told the same.
+    // Both wait for a bootstrap. The slow one does not come up before the other is bootstrapped too.
     await stage(on, 'cp-1', 'booting');
     await stage(on, 'cp-2', 'booting');
     await Promise.all(clients.map((client) => client.bootstrap()));
@@ -132,8 +132,8 @@ describe('a simulated rack', () => {
   });
 
   it.each([
-    ['v1.13.9', 'answers holders of its keys'],
-    ['v1.12.11', 'is silent'],
+    ['v1.13.9', 'answers authenticated clients'],
+    ['v1.12.11', 'is unreachable'],
   ])('with Talos %s a control plane %s while it installs', async (talosVersion) => {
     const on = await start({ net: 88, talosVersion, faults: { 'cp-1': [{ kind: 'slow', factor: 8 }] } });
     on.rack.powerOn();
@@ -147,7 +147,7 @@ describe('a simulated rack', () => {
     await stage(on, 'cp-1', 'booting');
   });
 
-  it('shows a worker’s API only when a control plane can sign its certificate', async () => {
+  it('serves a worker’s API only once a control plane can sign its certificate', async () => {
     const on = await start({ net: 83, workers: 1 });
     on.rack.powerOn();
     await on.install('node-1');
@@ -160,7 +160,7 @@ describe('a simulated rack', () => {
     await stage(on, 'node-1', 'booting');
   });
 
-  it('installs again after an install that failed, and the disk was not touched by the first', async () => {
+  it('installs again after a failed install that left the disk untouched', async () => {
     const on = await start({ net: 84, faults: { 'cp-1': [{ kind: 'install-fails', times: 1 }] } });
     on.rack.powerOn();
     await on.install('cp-1');
@@ -171,7 +171,7 @@ describe('a simulated rack', () => {
     expect(wipesOf(on, 'cp-1')['cp-1-disk-0']).toBe(1);
   });
 
-  it('comes back in maintenance mode, installed and without a config, when that is its fault', async () => {
+  it('returns to maintenance mode, installed but without a config, if that fault is injected', async () => {
     const on = await start({ net: 85, faults: { 'cp-1': [{ kind: 'back-in-maintenance', times: 1 }] } });
     on.rack.powerOn();
     await on.install('cp-1');
@@ -183,31 +183,31 @@ describe('a simulated rack', () => {
     expect(observed).toMatchObject({ mode: 'maintenance', stage: 'maintenance', systemDisk: 'nvme0n1' });
   });
 
-  it('writes no disk of a machine that has an old Talos on one, as Talos does not', async () => {
+  it('writes no disk of a machine with an old Talos install, as real Talos does', async () => {
     const on = await start({ net: 85, faults: { 'cp-1': [{ kind: 'back-in-maintenance', times: 1 }] } });
     on.rack.powerOn();
     await on.install('cp-1');
     await on.eventually(async () => expect(on.rack.statistics().machines.get('cp-1')!.maintenanceBoots).toBe(2));
     await on.eventually(() => observeTalos({ address: on.leased('cp-1') }));
     await on.install('cp-1');
-    // It goes on to boot with the config that it was given.
+    // It continues to boot with the config that it received.
     await stage(on, 'cp-1', 'booting');
     expect(wipesOf(on, 'cp-1')['cp-1-disk-0']).toBe(1);
   });
 
-  it.each(['http', 'tftp'] as const)('boots over %s although a tenth of its datagrams is lost', async (transport) => {
+  it.each(['http', 'tftp'] as const)('boots over %s with 10% datagram loss', async (transport) => {
     const on = await start({ net: 86, transport, faults: { 'cp-1': [{ kind: 'lossy', rate: 0.1 }] } });
     on.rack.powerOn();
     await on.eventually(() => observeTalos({ address: on.leased('cp-1') }));
     expect(on.rack.statistics().machines.get('cp-1')).toMatchObject({ networkBoots: 1, maintenanceBoots: 1 });
   });
 
-  it('does not stand where another rack stands', async () => {
+  it('refuses to start on the addresses of another rack', async () => {
     await start({ net: 79 });
     await expect(startLab({ net: 79 })).rejects.toThrow('stands on');
   });
 
-  it('never hears of a dead machine, and a held one gets nothing and has nothing to boot', async () => {
+  it('sees no requests from a dead machine, and serves nothing to a held one', async () => {
     const on = await start({ net: 87, workers: 2, faults: { 'node-1': [{ kind: 'dead' }] } });
     on.decide('node-2', 'hold');
     on.rack.powerOn();

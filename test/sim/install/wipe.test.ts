@@ -5,7 +5,7 @@ import { visitSite, wipesOf, withFault } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
 
-it('an install that failed half way is cleared by one command, and the next up goes through', () =>
+it('wipe clears a half-finished install, and the next up succeeds', () =>
   visitSite(
     165,
     {
@@ -20,7 +20,7 @@ it('an install that failed half way is cleared by one command, and the next up g
       });
 
       const reasons: string[] = [];
-      // Nobody has to type the name: what is on the disk is the start of our own install.
+      // No name has to be confirmed: the disk holds only our own partial install.
       const wiped = await site.run(['wipe', 'cp-1', 'rack.yaml', '--yes'], {
         onEvent: (event) => {
           if (event.type !== 'step.waiting' || event.step !== 'wipe/cp-1') return;

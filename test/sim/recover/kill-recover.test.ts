@@ -40,11 +40,11 @@ const idsAt = (site: Site) =>
   site.rack.statistics().etcdMembers.map(({ hostname, memberId }) => `${hostname} ${memberId}`);
 const departed = (site: Site) => site.rack.statistics().departures.map(({ hostname }) => hostname);
 
-/** With a kill behind every record, one of them is hundreds of starts of the command. */
+/** With a kill after every record, one runbook takes hundreds of runs of the command. */
 const timeout = 1_800_000;
 
-describe('the runbooks of recover, with commands that are killed on their way', { timeout }, () => {
-  it.concurrent('etcd: corrupt on one member, not starting on another, full, slow', () =>
+describe('the recover runbooks, with commands that are killed repeatedly', { timeout }, () => {
+  it.concurrent('etcd: a corrupt member, a member that does not start, a full database, a slow disk', () =>
     visitCluster(73, three, async (site) => {
       const before = idsAt(site);
       site.rack.machine('cp-2').ail('etcd-corrupt');
@@ -74,7 +74,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       ).toMatch(/^step-down/);
     }));
 
-  it.concurrent('the shared address: lost, doubled', () =>
+  it.concurrent('the VIP: lost, duplicated', () =>
     visitCluster(74, three, async (site) => {
       for (const name of names) site.rack.machine(name).ail('deaf-on-vip');
       expect(await followRunbook(site, 'vip-unreachable')).toContain('vip-lost');
@@ -86,7 +86,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       await expectWhole(site);
     }));
 
-  it.concurrent('a member that is cut off, a shared address that nobody shows, a certificate that has ended', () =>
+  it.concurrent('a partitioned member, a VIP with an unknown holder, an expired certificate', () =>
     visitCluster(93, three, async (site) => {
       const before = idsAt(site);
       site.rack.machine('cp-2').ail('etcd-cut-off');
@@ -104,7 +104,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       expect(refused.events).toContainEqual(expect.objectContaining({ kind: 'keys-refused', machine: 'cp-3' }));
     }));
 
-  it.concurrent('keys that are lost, a clock, a worker that dies and comes back', () =>
+  it.concurrent('lost credentials, clock skew, a worker that dies and returns', () =>
     visitCluster(75, { controlPlanes: 1, workers: 1 }, async (site) => {
       await rm(`${site.folder}/demo.kubeconfig`);
       expect(await followRunbook(site, 'certificates-and-clocks')).toEqual(['access-ended']);
@@ -136,7 +136,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
   it.concurrent('a control plane that has lost its config', () =>
     visitCluster(76, three, async (site) => {
       await bootWith(site, 'cp-2', 'state-lost');
-      // The subnet of a simulated rack is too large to be looked through unasked.
+      // The subnet of a simulated rack is too large to be scanned by default.
       const { events } = await site.run(['recover', '--dry-run', '--address', '127.76.1.12']);
       expect(events.findLast(({ type }) => type === 'trouble.found')).toMatchObject({ kind: 'config-lost' });
       const unnamed = await followRunbook(site, 'config-lost', { types: ['demo'], leftWith: 'installer/not-approved' });
@@ -154,7 +154,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       await expectWhole(site);
     }));
 
-  it.concurrent('a dead control plane with a successor, and a worker that leaves', () =>
+  it.concurrent('a dead control plane with a replacement, and a worker that is removed', () =>
     visitCluster(90, { controlPlanes: 3, workers: 1 }, async (site, putSpareInto) => {
       await site.rack.machine('cp-2').powerOff();
       await putSpareInto('cp-2');
@@ -165,7 +165,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       expect([...names, 'cp-4'].map((name) => wipesOf(site, name))).toEqual([1, 1, 1, 1]);
     }));
 
-  it.concurrent('a majority that is lost: Flux stays held while a machine has a volume that the backup does not know', () =>
+  it.concurrent('lost quorum: Flux stays held while a machine has a volume that is not in the backup', () =>
     visitCluster(91, { controlPlanes: 5, workers: 1 }, async (site, putSpareInto) => {
       const fluxPods = async () => [
         ...new Set(
@@ -203,7 +203,7 @@ describe('the runbooks of recover, with commands that are killed on their way', 
       ]);
     }));
 
-  it.concurrent('no control plane is left: a new machine begins with the backup', () =>
+  it.concurrent('no control plane is left: a new machine is bootstrapped from the backup', () =>
     visitCluster(92, { controlPlanes: 1, workers: 0 }, async (site, putSpareInto) => {
       expect(await site.run(['backup', 'etcd'], { isPlain: true })).toMatchObject({ exitCode: 0 });
       const before = await list(site, 'v1', 'Namespace');

@@ -8,11 +8,11 @@ import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 0 };
 const etcd = { subnet: { $patch: 'delete' }, advertisedSubnets: ['127.0.0.0/8'] };
-/** What many clusters have; it keeps etcd off the shared address. */
+/** A common setting that keeps etcd off the VIP. */
 const deaf = (text: string) =>
   `${text}\n${stringify({ patches: { controlplane: [{ inline: { cluster: { etcd } } }] } })}`;
 
-/** An installed rack whose Kubernetes API answers nobody any more, while etcd goes on. */
+/** An installed rack whose Kubernetes API is down while etcd keeps running. */
 const at = (number: number, visit: (site: Site) => Promise<void>, change = (text: string) => text) =>
   visitSite(
     number,
@@ -42,11 +42,11 @@ const reboot = async (site: Site, ...names: readonly string[]) => {
   for (const name of names) site.rack.machine(name).powerOn();
 };
 
-describe('while etcd goes on and the Kubernetes API is down', () => {
+describe('while etcd is up and the Kubernetes API is down', () => {
   it.concurrent.each([
     { number: 203, how: 'reset', flags: [] },
     { number: 204, how: 'reset --dead', flags: ['--dead'] },
-  ])('a control plane is taken out by $how, and out of Kubernetes once that is back', ({ number, flags }) =>
+  ])('a control plane is removed by $how, and its Node is deleted once the API is back', ({ number, flags }) =>
     at(number, async (site) => {
       if (flags.length > 0) await site.rack.machine('cp-3').powerOff();
       const reset = () => site.run(['reset', 'cp-3', 'rack.yaml', ...flags, '--yes', '--confirm', 'cp-3']);
@@ -64,7 +64,7 @@ describe('while etcd goes on and the Kubernetes API is down', () => {
     }),
   );
 
-  it.concurrent('others take a member out whose Talos was booted since, and finds etcd nowhere', () =>
+  it.concurrent('other members remove a member that has rebooted and cannot find etcd', () =>
     at(
       205,
       async (site) => {
@@ -75,7 +75,7 @@ describe('while etcd goes on and the Kubernetes API is down', () => {
       deaf,
     ));
 
-  it.concurrent('nobody is taken out, and the way out is named, where no Talos finds etcd', () =>
+  it.concurrent('no member is removed, and a remedy is given, if no Talos node can find etcd', () =>
     at(
       206,
       async (site) => {

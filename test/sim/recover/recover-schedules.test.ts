@@ -12,7 +12,7 @@ const spares = 2;
 const turn = fc.record({
   what: fc.constantFrom('dies', 'dies', 'returns', 'remove', 'replace', 'replace'),
   name: fc.constantFrom('cp-1', 'cp-2', 'cp-3'),
-  /** Records of the journal after which its command is killed, and not run again. */
+  /** The number of journal records after which the command is killed. It is not run again. */
   killAfter: fc.option(fc.integer({ min: 2, max: 16 }), { nil: undefined, freq: 2 }),
 });
 type Turn = typeof turn extends fc.Arbitrary<infer One> ? One : never;
@@ -32,7 +32,7 @@ const hardest: Turn[] = (
 
 const live = (turns: readonly Turn[]) =>
   visitCluster(94, { controlPlanes: 3, workers: 0, spares }, async (site, putSpareInto) => {
-    /** The spare that an entry of the rack file means by now. */
+    /** The spare that each rack file entry currently refers to. */
     const successors = new Map<string, string>();
     const wipes = (but: string | undefined) =>
       [...site.rack.statistics().machines.keys()].filter((one) => one !== but).map((one) => [one, wipesOf(site, one)]);
@@ -44,7 +44,7 @@ const live = (turns: readonly Turn[]) =>
       const named = what === 'remove' || what === 'replace' ? meant : undefined;
       const before = { wipes: wipes(named), members: membersAt(site).filter((one) => one !== name) };
       if (what === 'dies') for (const one of [name, meant]) await site.rack.machine(one).powerOff();
-      // With its old disk, whoever has its place.
+      // It returns with its old disk, even if it has been replaced.
       else if (what === 'returns') site.rack.machine(name).powerOn();
       else {
         if (what === 'replace' && meant !== name) site.rack.machine(meant).powerOn();
@@ -68,7 +68,7 @@ const live = (turns: readonly Turn[]) =>
   });
 
 it(
-  'no order of deaths, returns, removals and replacements costs the majority, gives one seat to two, or wipes who was not named',
+  'no sequence of failures, returns, removals and replacements loses quorum, duplicates a member, or wipes a machine that was not named',
   { timeout: isExhaustive ? 7_200_000 : 600_000 },
   () =>
     fc.assert(fc.asyncProperty(fc.array(turn, { minLength: 4, maxLength: 7 }), live), {

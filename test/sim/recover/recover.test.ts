@@ -14,7 +14,7 @@ const found = ({ events }: SiteRun) =>
   events.flatMap((event) => (event.type === 'trouble.found' ? [`${event.kind} ${event.machine}`] : []));
 
 describe('rackwright recover', () => {
-  it.concurrent('takes a dead control plane out while etcd has its majority, and another machine takes its place', () =>
+  it.concurrent('removes a dead control plane while etcd has quorum, and installs a replacement', () =>
     atCluster(230, async (site, putSpareInto) => {
       const well = await site.run(['recover', '--override', 'others-well=is one of its gates']);
       expectExit(well, 0);
@@ -51,7 +51,7 @@ describe('rackwright recover', () => {
       expect([wipesOf(site, 'cp-2'), wipesOf(site, 'cp-4')]).toEqual([1, 1]);
     }));
 
-  it.concurrent('replaces it in one run when its successor is in the rack file, killed wherever it was', () =>
+  it.concurrent('replaces it in one run if the replacement is in the rack file, and resumes after any kill', () =>
     atCluster(231, async (site, putSpareInto) => {
       await site.rack.machine('cp-2').powerOff();
       await putSpareInto('cp-2');
@@ -64,7 +64,7 @@ describe('rackwright recover', () => {
       expect(membersAt(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
       expect([wipesOf(site, 'cp-2'), wipesOf(site, 'cp-4')]).toEqual([1, 1]);
       expect(site.rack.statistics().bootstraps).toBe(1);
-      // The dead one comes back with its old disk, and is nobody.
+      // The dead machine returns with its old disk, and is not treated as a member.
       site.rack.machine('cp-2').powerOn();
       expectExit(await site.run(['node', 'replace', 'cp-2', ...yes]), 0);
       expect(membersAt(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
@@ -72,7 +72,7 @@ describe('rackwright recover', () => {
 });
 
 describe('rackwright node remove', () => {
-  it.concurrent('takes a control plane out of everything that knows it', () =>
+  it.concurrent('removes a control plane from everything that refers to it', () =>
     atCluster(234, async (site) => {
       const before = await site.file('demo.talosconfig');
       expect(before.text).toContain('127.234.0.13');

@@ -37,7 +37,7 @@ const dead = (site: Site, killAfter: number | undefined, ...flags: string[]) =>
   site.run(['reset', 'rack.yaml', 'cp-2', '--dead', ...flags], killAfter === undefined ? {} : { killAfter });
 
 describe('rackwright reset --dead', () => {
-  it.concurrent('takes a silent control plane out of etcd and Kubernetes, wherever it is killed, and holds it from then on', () =>
+  it.concurrent('removes an unreachable control plane from etcd and Kubernetes, resumes after any kill, and holds it afterwards', () =>
     at(171, async (site) => {
       const alive = await dead(site, undefined, '--yes', '--confirm', 'cp-2');
       expect([alive.exitCode, faultsOf(alive)[0]]).toEqual([
@@ -47,7 +47,7 @@ describe('rackwright reset --dead', () => {
       const cp = site.rack.machine('cp-2');
       await cp.powerOff();
       await site.changeFile((text) => text.replace(/manifest: .*/, 'manifest: gone.yaml'));
-      // Right before it is remembered as removed, with a backup taken.
+      // Right before the removal is recorded, after the backup.
       const killed = await dead(site, 7, '--yes', '--confirm', 'cp-2');
       expect(killed.signal).toBe('SIGKILL');
       const last = await dead(site, undefined, '--yes', '--confirm', 'cp-2');
@@ -55,7 +55,7 @@ describe('rackwright reset --dead', () => {
       expect(members(site)).toEqual(['cp-1', 'cp-3']);
       expect(wipesOf(site, 'cp-2')).toBe(1);
 
-      // It comes back with all that is on its disk, and is not taken for a machine of the cluster.
+      // It returns with its disk intact, and is not treated as a machine of the cluster.
       cp.powerOn();
       const back = await site.run(['node', 'add', 'rack.yaml', '--yes', '--confirm', 'cp-2']);
       expect([back.exitCode, faultsOf(back)[0]]).toEqual([3, expect.stringMatching(/^installer\/machine-returned/)]);
@@ -63,7 +63,7 @@ describe('rackwright reset --dead', () => {
       expect(wipesOf(site, 'cp-2')).toBe(1);
     }));
 
-  it.concurrent('refuses while a second control plane is away, and changes nothing', () =>
+  it.concurrent('refuses while a second control plane is down, and changes nothing', () =>
     at(172, async (site) => {
       for (const name of ['cp-2', 'cp-3']) await site.rack.machine(name).powerOff();
       const run = await dead(site, undefined, '--yes', '--confirm', 'cp-2');

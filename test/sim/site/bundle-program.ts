@@ -3,13 +3,13 @@ import { join, resolve } from 'node:path';
 import { bundle } from '../../../packaging/bundle.ts';
 
 /**
- * Puts the program that simulated racks are operated with into a few files, once for all tests: it is started hundreds of times, and
- * to find its thousand modules takes longer than most of what it then does.
+ * Bundles the CLI for simulated racks once for all tests. It is started hundreds of times, and resolving its thousand
+ * modules takes longer than most commands do.
  */
 export async function setup(): Promise<() => Promise<void>> {
   const folder = await mkdtemp(join(resolve('dist'), 'lab-'));
   await bundle(folder, 'bin/demo/simulated-rackwright.ts');
-  // Whatever process of a test starts a site finds it there.
+  // Every test process that starts a rack finds the bundle through this variable.
   process.env['RACKWRIGHT_LAB_PROGRAM'] = folder;
   return () => rm(folder, { recursive: true, force: true });
 }

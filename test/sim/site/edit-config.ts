@@ -1,7 +1,7 @@
 import { connectTalos, parseTalosconfig, resourceKinds } from '../../../talos/index.ts';
 import type { Site } from './start-site.ts';
 
-/** Changes the config of a machine past Rackwright, as `talosctl edit machineconfig` does it. */
+/** Changes a machine config outside Rackwright, as `talosctl edit machineconfig` does. */
 export async function editConfig(site: Site, address: string, change: (config: string) => string): Promise<void> {
   const [context] = parseTalosconfig((await site.file('demo.talosconfig')).text).contexts;
   const client = connectTalos({ address, keys: context!.keys! });

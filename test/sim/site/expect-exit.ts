@@ -6,8 +6,8 @@ import type { SiteRun } from './start-site.ts';
 const toldEvents = 12;
 
 /**
- * That a run ended so, by itself or killed, and with a fault of that code when one is given. If not, the message says what
- * the run told last: an exit code alone explains nothing in the log of a suite that failed elsewhere.
+ * Asserts the exit code or signal of a run, and its fault code if one is given. The failure message includes the last
+ * events, because an exit code alone explains nothing in a CI log.
  */
 export function expectExit(run: SiteRun, end: ExitCode | 'SIGKILL', fault?: string): void {
   const told = faultsOf(run).map(({ code }) => code);
@@ -16,18 +16,18 @@ export function expectExit(run: SiteRun, end: ExitCode | 'SIGKILL', fault?: stri
   expect(ended, describeRun(run)).toEqual({ end, isSilent: true, fault });
 }
 
-/** The faults that a run told, those of steps first. */
+/** The faults that a run reported, step faults first. */
 export const faultsOf = ({ events }: SiteRun) =>
   events.flatMap((event) =>
     (event.type === 'step.failed' || event.type === 'run.finished') && event.fault !== undefined ? [event.fault] : [],
   );
 
-/** How a run ended, in words. */
+/** Describes how a run ended, for assertion messages. */
 export function describeRun(run: SiteRun): string {
   const faults = faultsOf(run).map(({ code, title, state }) => `${code}: ${title} ${state}`);
   return [
     `the run ended with ${run.signal ?? `exit ${run.exitCode}`}`,
-    ...(faults.length === 0 ? ['no fault was told'] : faults),
+    ...(faults.length === 0 ? ['no fault was reported'] : faults),
     `the last of ${run.events.length} events:`,
     ...run.events.slice(-toldEvents).map(renderEvent),
     run.err === '' ? 'nothing on stderr' : `stderr: ${run.err}`,

@@ -6,16 +6,16 @@ import { killPoints } from './sampling.ts';
 import type { Site, SiteRun } from './start-site.ts';
 
 export interface Reader {
-  /** The names that he types when he is asked. */
+  /** The names that the operator types when prompted. */
   readonly types?: readonly string[];
-  /** The fault that the last command may end with, which is for him to mend. */
+  /** The fault code that the last command may end with, which the operator has to fix. */
   readonly leftWith?: string;
   readonly onEvent?: (event: StampedEvent) => void;
 }
 
 /**
- * Runs the commands of a page of docs/runbooks as they stand there, with flags for the answers of its reader. Each is killed behind records
- * that are new to the journal, and run again until it ends. Gives the cases that were found on the way.
+ * Runs the commands of a page in docs/runbooks verbatim, with flags that answer the prompts. Each command is killed
+ * after new journal records and run again until it finishes. Returns the problem kinds that were found.
  */
 export async function followRunbook(
   site: Site,

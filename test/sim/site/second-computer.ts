@@ -5,8 +5,8 @@ import type { Site } from './start-site.ts';
 const home = 'second';
 
 /**
- * The folder of somebody at another computer: the same rack file, whose boot server has ports of its own here. Gives what a command
- * needs to work there.
+ * Sets up a second operator's folder with the same rack file and separate boot server ports. Returns the arguments that
+ * make a command use it.
  */
 export async function secondComputer(site: Site): Promise<string[]> {
   await mkdir(join(site.folder, home));
@@ -19,7 +19,7 @@ export async function secondComputer(site: Site): Promise<string[]> {
   return [`${home}/rack.yaml`, '--state', `${home}/state`];
 }
 
-/** The same, of somebody who has the keys of the cluster, too. */
+/** Like `secondComputer`, for an operator who also has the cluster secrets. */
 export async function secondComputerWithKeys(site: Site): Promise<string[]> {
   const second = await secondComputer(site);
   await cp(join(site.folder, '.local/state/rackwright/demo'), join(site.folder, home, 'state'), { recursive: true });

@@ -3,10 +3,13 @@ import { stringify } from 'yaml';
 import { largeRack } from '../../../simulator/large-rack.ts';
 import { type Site, startSite } from './start-site.ts';
 
-/** That of the network of a large rack: one stands at a time, and not beside the suite `sim`. */
+/** The number of the large rack's network. Only one can run at a time, and not alongside the `sim` suite. */
 const number = 106;
 
-/** A site with three control planes, and workers up to so many machines, `m-0001` and on. Its rack file wants Talos v1.13.8. */
+/**
+ * Starts a rack of this many machines: three control planes, and workers named from `m-0001`. Its rack file specifies
+ * Talos v1.13.8.
+ */
 export function startLargeSite({
   machines,
   ...wish

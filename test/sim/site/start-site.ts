@@ -16,24 +16,24 @@ import { type SimRack, startRack } from '../../../simulator/sim-rack.ts';
 import { realTime, shareTime } from '../../../simulator/time/shared-time.ts';
 
 export interface SiteRun {
-  /** `null` when a signal ended it. */
+  /** `null` if a signal ended the process. */
   readonly exitCode: number | null;
   readonly signal: string | null;
   readonly events: readonly StampedEvent[];
-  /** Standard output, as it came. */
+  /** The raw standard output. */
   readonly out: string;
   readonly err: string;
 }
 
 export interface Site {
   readonly rack: SimRack;
-  /** The time that the rack and every command have. */
+  /** The clock that the rack and every command share. */
   readonly clock: Clock;
   readonly folder: string;
   readonly ports: { readonly dhcp: number; readonly proxyDhcp: number; readonly tftp: number; readonly http: number };
-  /** Runs `up` on this rack in a process of its own, with JSON events. */
+  /** Runs `up` against this rack in a child process, with JSON events. */
   up(flags?: readonly string[], more?: RunWishes): Promise<SiteRun>;
-  /** Runs another command in the same way; `-o json` is added. */
+  /** Runs any command in the same way, with `-o json` appended. */
   run(argv: readonly string[], more?: RunWishes): Promise<SiteRun>;
   file(name: string): Promise<{ text: string; mode: number }>;
   journal(): Promise<readonly { record: { type: string; step?: string } }[]>;
@@ -42,43 +42,49 @@ export interface Site {
 }
 
 interface RunWishes {
-  /** SIGKILL when this process has written so many records of its journal. */
+  /** Sends SIGKILL after the process has written this many journal records. */
   readonly killAfter?: number;
-  /** The disk is full when this process has written so many records of its journal. */
+  /** Simulates a full disk after the process has written this many journal records. */
   readonly fullAfter?: number;
-  /** Only records are counted of a kind and step that the journal did not hold before. */
+  /** Counts only records whose type and step were not in the journal before. */
   readonly countsNews?: true;
-  /** `interrupt`: as Ctrl-C, or as the system ends a service; `kill`: SIGKILL. */
+  /** `interrupt` sends SIGINT, or SIGTERM if given; `kill` sends SIGKILL. */
   readonly onEvent?: (event: StampedEvent, interrupt: (signal?: 'SIGTERM') => void, kill: () => void) => void;
-  /** This computer's clock leaps by so many hours after so many records of the journal. */
+  /** The command's clock jumps by `hours` after this many journal records. */
   readonly leaps?: readonly { readonly after: number; readonly hours: number }[];
-  /** For a command that has no events to tell: nothing is added to it. */
+  /** Omits `-o json`, for a command that emits no events. */
   readonly isPlain?: true;
 }
 
-/** Where bundle-program.ts has put it. */
+/** The output folder of the bundling step. */
 const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/bin/demo');
 const program = join(programFolder, 'simulated-rackwright.js');
 
-/** Most commands are gone before optimised code pays, and the threads that make it take the processor from the next test. */
+/**
+ * Disables the optimizing compilers. Most commands exit before they pay off, and their threads take CPU from the next
+ * test.
+ */
 const shortLived = ['--no-opt', '--no-maglev', '--single-threaded'];
 
-/** Of the management controllers of a site. */
+/** The login of the simulated BMCs. */
 export const bmcLogin = { user: 'operator', password: 'not the factory’s' };
 
-/** A simulated rack that is switched on, a folder with its rack file, and an operator who can run the command on it. */
+/**
+ * Starts a simulated rack and powers it on, creates a folder with its rack file, and returns a handle for running
+ * commands against it.
+ */
 export async function startSite(options: {
   /**
-   * Racks that run at the same time need different ones, in whatever file they are:
+   * Must be unique among racks that run at the same time, across all test files:
    * - 1 to 45 and 200: kill-anywhere
    * - 46 to 60: upgrade
-   * - 61 to 69: test/attack/clone
-   * - 71 and 72: test/attack/behind-the-plan
+   * - 61 to 69: test/attack/impostor
+   * - 71 and 72: test/attack/changes-after-plan
    * - 73 to 76 and 90 to 93: kill-recover
    * - 94: recover-schedules
    * - 81 to 88: power
    * - 89: upgrade-kubernetes
-   * - 95 to 100: upgrade-systems
+   * - 95 to 100: upgrade-rollback
    * - 101 to 129: faults
    * - 130 to 173: the others
    * - 174 to 185: kill-matrix
@@ -87,11 +93,11 @@ export async function startSite(options: {
    * - 190 to 199: fault-schedules
    * - 201: full-disk
    * - 203 to 206: kubernetes-down
-   * - 207 to 210: test/attack/operators, secrets, own-computer
+   * - 207 to 210: test/attack/operators, secrets, operator-host
    * - 211: test/attack/floods
    * - 215: diff
-   * - 216 to 218: settings
-   * - 219: orders
+   * - 216 to 218: upgrade-config
+   * - 219: pause-and-lock
    * - 226 and 227: platform
    * - 228: agent
    * - 229: rack-power
@@ -103,15 +109,15 @@ export async function startSite(options: {
    * - 246 and 247: rotate
    */
   readonly number: number;
-  /** How many times as fast as ours its time goes, on a computer that keeps up. */
+  /** How many times faster than real time its clock runs, if the computer keeps up. */
   readonly speed: number;
-  /** Its time is that of this computer, whatever `speed` says. */
+  /** Uses the real clock and ignores `speed`. */
   readonly isRealTime?: boolean;
   readonly change?: (scenario: RackScenario) => RackScenario;
   readonly changeFile?: (rackFile: string) => string;
-  /** Machines have management controllers, and are off until somebody switches them on. */
+  /** Gives the machines BMCs, and leaves them powered off. */
   readonly withBmc?: true;
-  /** What starts the program of a command, when it is not this Node: the command may run on another host of the rack's network. */
+  /** The command that starts the CLI instead of this Node, for example on another host of the rack's network. */
   readonly launch?: readonly string[];
 }): Promise<Site> {
   const { number, speed, change = (same: RackScenario) => same, changeFile = (same: string) => same } = options;
@@ -126,7 +132,7 @@ export async function startSite(options: {
     ? { port: 24_000 + number, identity: await maintenanceIdentity([], nodeClock), login: bmcLogin, consoles }
     : undefined;
   if (bmc !== undefined) await mkdir(consoles);
-  // Where `ipmitool` is that of the simulated controllers.
+  // Puts the simulated `ipmitool` first on PATH.
   const path = `${bmc === undefined ? '' : `${resolve('simulator/bmc')}:`}${process.env['PATH']}`;
   const rackFile = renderDemoRackFile({
     ...{ ukiPath: 'talos.efi', fluxManifestPath, ports },
@@ -172,7 +178,7 @@ export async function startSite(options: {
       });
       time.join(child);
       const { stdout, stderr } = child;
-      if (stdout === null || stderr === null) throw new Error('its output is not piped');
+      if (stdout === null || stderr === null) throw new Error('the output of the command is not piped');
       const events: StampedEvent[] = [];
       let rest = '';
       let out = '';
@@ -216,5 +222,5 @@ export async function startSite(options: {
   return site;
 }
 
-/** The demo's addresses, moved to where this site's rack has loopback to itself. */
+/** Moves the demo's addresses into this rack's own loopback subnet. */
 const inSubnet = (number: number, text: string) => text.replaceAll('127.77.', `127.${number}.`);

@@ -9,8 +9,8 @@ interface RackText {
 }
 
 /**
- * A cluster that runs, and more control planes that lie in the store room, one unless `spares` says otherwise. `putSpareInto` writes the next of them
- * into an entry of the rack file, switches it on, and gives its name in the simulated rack.
+ * Runs a test against an installed cluster with spare control planes (one by default) that are powered off.
+ * `putSpareInto` assigns the next spare to a rack file entry, powers it on, and returns its name in the simulated rack.
  */
 export function visitCluster(
   number: number,
@@ -47,7 +47,7 @@ export function visitCluster(
   );
 }
 
-/** Of the newest etcd, by name; a learner has a `?`. */
+/** The member names of the newest etcd cluster. A learner has a `?` suffix. */
 export function membersAt(site: Site): readonly string[] {
   const all = site.rack.statistics().etcdMembers;
   return all

@@ -5,7 +5,7 @@ const speed = 20;
 
 export type SiteWish = Omit<Parameters<typeof startSite>[0], 'number' | 'speed'> & { readonly speed?: number };
 
-/** Lets somebody work at a site, and closes it whatever happens there. `number`: as `startSite` wants it. */
+/** Runs a test against a simulated rack, and always closes the rack. `number` is as for `startSite`. */
 export async function visitSite(number: number, wish: SiteWish, visit: (site: Site) => Promise<void>): Promise<void> {
   const site = await startSite({ number, speed, ...wish });
   try {
@@ -15,7 +15,7 @@ export async function visitSite(number: number, wish: SiteWish, visit: (site: Si
   }
 }
 
-/** The scenario with something else about one of its machines. */
+/** Overrides properties of one machine in a scenario. */
 export const withMachine =
   (name: string, change: Partial<RackScenario['machines'][number]>) =>
   (scenario: RackScenario): RackScenario => ({
@@ -25,7 +25,7 @@ export const withMachine =
 
 export const withFault = (name: string, fault: MachineFault) => withMachine(name, { faults: [fault] });
 
-/** How often a disk of that machine was written. */
+/** The number of times that a disk of the machine was wiped. */
 export const wipesOf = (site: Site, name: string) =>
   [...(site.rack.statistics().machines.get(name)?.wipes.values() ?? [])].reduce((sum, count) => sum + count, 0);
 

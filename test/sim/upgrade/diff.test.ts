@@ -15,7 +15,7 @@ const diff = async (site: Site) => {
   return { exitCode, of: (name: string) => items.find((item) => item.name === name) };
 };
 
-it('tells what each machine runs and what the rack file wants, and who has changed it', () =>
+it('shows the drift between each machine and the rack file, and which side changed', () =>
   visitSite(
     215,
     {

@@ -7,8 +7,9 @@ import type { Site, SiteRun } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 
 /**
- * Three control planes and three workers go from each supported Talos to the next. With RACKWRIGHT_EVERY_RECORD=1 a SIGKILL follows
- * every single record of the journal; else every seventh, on one of these ways and with one worker.
+ * Upgrades three control planes and three workers from each supported Talos version to the next. With
+ * RACKWRIGHT_EVERY_RECORD=1, a SIGKILL follows every journal record. Otherwise it follows every seventh, for one
+ * version pair and with one worker.
  */
 const { first, every } = killPoints('kill-upgrade', 7);
 const ways = sampleOne('upgrade-paths', [
@@ -19,7 +20,7 @@ const ways = sampleOne('upgrade-paths', [
 ]);
 
 const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', ...(isExhaustive ? ['node-2', 'node-3'] : [])];
-/** Somebody has cordoned it, for a reason of his own. */
+/** An operator has cordoned this node for an unrelated reason. */
 const theirs = 'node-1';
 
 async function withKube<T>(site: Site, use: (kube: ReturnType<typeof connectKube>) => Promise<T>): Promise<T> {
@@ -48,18 +49,21 @@ async function endState(site: Site) {
   };
 }
 
-/** Between the moment at which a machine has its new system and its reboot the journal has no record, and a second install could do most harm. */
+/**
+ * The journal has no record between the install of the new version and the reboot, which is where a second install
+ * would do the most harm.
+ */
 function whenWritten(site: Site, tell: () => void): void {
   for (const name of names)
     for (const { install } of site.rack.machine(name).disks) if (install !== undefined) install.boot.onWritten = tell;
 }
 
-/** One life is dozens of starts of the command, or with a kill behind every record more than a hundred. */
+/** One upgrade takes dozens of runs of the command, or more than a hundred with a kill after every record. */
 const timeout = isExhaustive ? 5_400_000 : 1_800_000;
 
-describe('rackwright upgrade, killed behind records of its journal and whenever a machine has its new system', () => {
+describe('rackwright upgrade, killed after journal records and after each install', () => {
   it.concurrent.each(ways)(
-    'comes from Talos $from to $to with one install on each machine, and leaves the cordons of others',
+    'upgrades Talos $from to $to with one install per machine, and keeps existing cordons',
     async ({ from, to, number }) => {
       const size = {
         ...{ controlPlanes: 3, workers: names.length - 3 },
@@ -89,7 +93,7 @@ describe('rackwright upgrade, killed behind records of its journal and whenever 
           });
         } while (last.signal === 'SIGKILL' && ++kills);
         expectExit(last, 0);
-        // Each machine is fetched for, cordoned, upgraded and uncordoned, with a record before and behind each.
+        // Each machine has a pre-pull, cordon, upgrade and uncordon step, with a record before and after each.
         expect(kills).toBeGreaterThan(names.length + (isExhaustive ? names.length * 8 : 3));
         expect(await endState(site)).toEqual({
           upgrades: Object.fromEntries(names.map((name) => [name, [to]])),

@@ -8,7 +8,7 @@ const size = { controlPlanes: 1, workers: 2 };
 const upgrade = ['upgrade', 'rack.yaml', '--yes', '--only', 'os', '--machine', 'node-1', '--machine', 'node-2'];
 const isPaused = (event: StampedEvent) => event.type === 'step.waiting' && event.reason.startsWith('paused: ');
 
-it('an upgrade is paused, killed, still paused, ended, kept off a machine, planned and finished by others', () =>
+it('other operators can pause, abort, plan and finish an upgrade and lock a machine, and a pause survives a kill', () =>
   visitSite(
     219,
     {
@@ -28,13 +28,13 @@ it('an upgrade is paused, killed, still paused, ended, kept off a machine, plann
           if (isPaused(event)) kill();
         },
       });
-      // The machine that was under way is whole again, and the other one was not begun.
+      // The machine in progress was finished, and the other one was not started.
       expect(first.events.flatMap((one) => (one.type === 'step.done' ? [one.step] : [])).at(-1)).toBe(
         'uncordon/node-1',
       );
       const second = await site.run(upgrade, {
         onEvent(event) {
-          // Once: a second word would be that it has to hurry.
+          // Only once: a second signal would force an immediate stop.
           if (isPaused(event) && telling.length === 1) telling.push(tell('abort'));
         },
       });
@@ -47,7 +47,7 @@ it('an upgrade is paused, killed, still paused, ended, kept off a machine, plann
       expectExit(await site.run(upgrade), 3, 'rack/machine-locked');
       await tell('unlock', 'node-2');
 
-      // Planned by one, and done by another who has said nothing else.
+      // One operator plans it, and another applies the plan without further options.
       const plan = ['plan', 'upgrade', 'rack.yaml', '--only', 'os', '--machine', 'node-2', '--out', 'node-2.yaml'];
       expectExit(await site.run(plan), 2);
       const apply = ['apply', 'node-2.yaml', '--yes'];

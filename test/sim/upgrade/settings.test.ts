@@ -6,7 +6,7 @@ import { expectExit } from '../site/expect-exit.ts';
 import type { Site } from '../site/start-site.ts';
 import { visitSite } from '../site/visit-site.ts';
 
-/** An installed rack of one control plane and so many workers. */
+/** An installed rack with one control plane and this many workers. */
 const at = (number: number, workers: number, visit: (site: Site) => Promise<void>) => {
   const size = { controlPlanes: 1, workers };
   return visitSite(
@@ -30,7 +30,7 @@ const swappiness = { inline: { machine: { sysctls: { 'vm.swappiness': '1' } } } 
 const environment = { inline: { machine: { env: { A: 'b' } } } };
 
 describe('rackwright upgrade --only config', () => {
-  it.concurrent('brings settings to one machine after another, and boots only who needs it', () =>
+  it.concurrent('applies machine configs one machine at a time, and reboots only where required', () =>
     at(216, 2, async (site) => {
       const before = boots(site);
       await patches(site, { all: [swappiness], worker: [environment] });
@@ -46,11 +46,11 @@ describe('rackwright upgrade --only config', () => {
         'node-2': before['node-2']! + 1,
       });
       expect(await diff(site)).toBe(0);
-      // An install of the whole rack knows what the machines are now.
+      // A later `up` recognizes the current state of the machines.
       expectExit(await site.up(), 0);
     }));
 
-  it.concurrent('loses no machine to a change of its network, and nothing that somebody has changed on one', () =>
+  it.concurrent('loses no machine to a network change, and overwrites no manual edit', () =>
     at(217, 1, async (site) => {
       const cut = { apiVersion: 'v1alpha1', kind: 'LinkConfig', name: 'enp65s0f0', up: false };
       await patches(site, { worker: [{ inline: cut }] });
@@ -58,7 +58,7 @@ describe('rackwright upgrade --only config', () => {
       expectExit(lost, 3, 'agent/settings-reverted');
       const begun = lost.events.flatMap((event) => (event.type === 'step.started' ? [event.step] : []));
       expect(begun).toEqual(['claim-cluster', 'settings/node-1']);
-      // Nobody has confirmed it, so that the machine is as it was.
+      // The change was never confirmed, so the machine has reverted it.
       await patches(site, {});
       expect(await diff(site)).toBe(0);
 
@@ -70,7 +70,7 @@ describe('rackwright upgrade --only config', () => {
       expect(JSON.stringify(await site.journal())).toContain('"reason":"was for a test"');
     }));
 
-  it.concurrent('comes to the same end after a SIGKILL wherever it was, and leaves no cordon', () =>
+  it.concurrent('reaches the same state after a SIGKILL at any point, and leaves no node cordoned', () =>
     at(218, 1, async (site) => {
       await patches(site, { all: [swappiness], worker: [environment] });
       for (const killAfter of [3, 5, 4, 6, 8]) {

@@ -8,20 +8,20 @@ import { visitSite } from '../site/visit-site.ts';
 const size = { controlPlanes: 3, workers: 1 };
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'kubernetes', '--yes'];
 
-/** What changed a part of Kubernetes on a machine: each beginning and each end, in their order. */
+/** The start and end events of the steps that changed a Kubernetes component on a machine, in order. */
 const changes = async (site: Site) =>
   (await site.journal()).flatMap(({ record: { type, step = '' } }) =>
     /^step\.(started|confirmed)$/.test(type) && /^kube.*\//.test(step) ? [step] : [],
   );
 
-/** What the API server, each node and each pod say that they run. */
+/** The versions that the API server, each node and each pod report. */
 async function releases(kube: KubeClient): Promise<readonly string[]> {
   const objects = [await kube.list('v1', 'Node'), await kube.list('v1', 'Pod', 'kube-system')];
   const found = JSON.stringify(objects).matchAll(/v1\.3[45]\.\d/g);
   return [...new Set([await kube.version(), ...Array.from(found, ([release]) => release)])];
 }
 
-it('Kubernetes goes to its next minor one part and one machine at a time, also when the command is killed on the way', () =>
+it('upgrades Kubernetes to the next minor one component and one machine at a time, even if the command is killed', () =>
   visitSite(
     89,
     { speed: 60, change: (rack) => resizeScenario(rack, size), changeFile: (text) => resizeRackFile(text, size) },
@@ -35,7 +35,7 @@ it('Kubernetes goes to its next minor one part and one machine at a time, also w
       await kube.applyFor('talos', dns, {});
       await site.changeFile((text) => text.replace('v1.34.1', 'v1.35.0'));
 
-      // It was about to send its second machine the new image.
+      // It was about to apply the new image to the second machine.
       expect((await site.run(upgrade, { killAfter: 24 })).signal).toBe('SIGKILL');
       expect((await site.journal()).at(-1)?.record.type).toBe('config.sent');
       expectExit(await site.run(upgrade), 0);
@@ -55,7 +55,7 @@ it('Kubernetes goes to its next minor one part and one machine at a time, also w
       const live = await kube.get('apps/v1', 'Deployment', 'coredns', 'kube-system');
       await kube.close();
       expect(JSON.stringify(live?.['spec'])).not.toContain('coredns:old');
-      // What the machines say now, and not what the run remembers; and an install of the whole rack knows it.
+      // Checks the live state rather than the journal, and that a later `up` recognizes it.
       expect((await site.run(['diff', 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
       expectExit(await site.up(['--dry-run']), 0);
     },

@@ -11,19 +11,19 @@ const names = ['cp-1', 'node-1', 'node-2'];
 
 const wants = (site: Site, version: string) => site.changeFile((text) => text.replace(/v1\.1[1-5]\.\d+/, version));
 
-/** Every system that an installer wrote on each machine since the rack was installed. */
+/** Every version that was installed on each machine since the initial install. */
 const upgrades = (site: Site) => names.map((name) => site.rack.statistics().machines.get(name)?.upgrades);
 
 const stepsOf = ({ events }: SiteRun, type: 'step.started' | 'step.done', kind: string) =>
   events.flatMap((event) => (event.type === type && event.step.startsWith(`${kind}/`) ? [event.machine] : []));
 
-/** From so many hours ago or ahead on, for two hours. */
+/** A two-hour maintenance window that starts at this offset in hours from now. */
 function windowFrom(hours: number): string {
   const at = (from: number) => new Date(Date.now() + from * 3_600_000).toTimeString().slice(0, 5);
   return `${at(hours)}-${at(hours + 2)}`;
 }
 
-it('a cluster of the oldest Talos comes to the newest: over what was left out, a canary first, in its window, with time to soak', () =>
+it('upgrades the oldest Talos to the newest through intermediate minors, with a canary, a maintenance window and soak time', () =>
   visitSite(
     245,
     {
@@ -65,7 +65,7 @@ it('a cluster of the oldest Talos comes to the newest: over what was left out, a
       expectExit(slow, 0);
       const when = (type: StampedEvent['type'], step: string) =>
         heard.find(({ event }) => event.type === type && 'step' in event && event.step === step)?.at ?? Number.NaN;
-      // What is told is heard a moment later.
+      // Events arrive with a short delay.
       expect(when('step.started', 'cordon/node-1') - when('step.done', 'uncordon/cp-1')).toBeGreaterThan(minutes(1.9));
 
       await wants(site, 'v1.15.0');

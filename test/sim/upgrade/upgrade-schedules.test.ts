@@ -15,18 +15,20 @@ const names = ['cp-1', 'cp-2', 'cp-3', 'node-1'] as const;
 type Name = (typeof names)[number];
 let life = 0;
 
-/** What goes wrong while one rack is upgraded. Smaller is simpler: fast-check takes parts away until the rest still fails. */
+/**
+ * The faults injected into one upgrade. On a failure, fast-check shrinks the schedule to the smallest that still fails.
+ */
 interface Schedule {
   readonly faults: readonly { readonly machine: Name; readonly fault: MachineFault }[];
-  /** The shared address answers nobody for a minute from the moment on at which this machine goes down. */
+  /** The VIP is unreachable for a minute after this machine goes down. */
   readonly staleAddress: Name | undefined;
-  /** No budget ever lets the pod of this machine go. */
+  /** A PodDisruptionBudget always blocks the eviction of this machine's pod. */
   readonly stuckOn: Name | undefined;
-  /** This computer's clock leaps after so many records. */
+  /** The command's clock jumps after this many journal records. */
   readonly leap: { readonly after: number; readonly hours: number } | undefined;
-  /** Somebody at another computer wants the same at the same time. */
+  /** An operator at another computer runs the same upgrade concurrently. */
   readonly isTwo: boolean;
-  /** SIGKILL after so many records, run by run. */
+  /** For each run, the number of journal records after which it gets SIGKILL. */
   readonly kills: readonly number[];
 }
 
@@ -51,24 +53,27 @@ const only = (name: Name, kind: MachineFault['kind']) => [{ machine: name, fault
 /** These cover every kind of fault. An ordinary run plays one of them. */
 const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
   {
-    what: 'a machine falls back, while two operators do the same, one of them is killed, and the shared address answers nobody',
+    what: 'a machine rolls back, two operators upgrade at once, one is killed, and the VIP is unreachable',
     ...{ faults: only('cp-2', 'upgrade-panics'), staleAddress: 'cp-1', isTwo: true, kills: [9] },
   },
   {
-    what: 'a shutdown hangs, and a budget never lets a pod go',
+    what: 'a shutdown hangs and a PodDisruptionBudget blocks an eviction',
     ...{ faults: only('cp-1', 'shutdown-hangs'), stuckOn: 'node-1' },
   },
   {
-    what: 'a machine never comes back, our clock leaps by a year, and the command is killed',
+    what: 'a machine never comes back, the local clock jumps by a year, and the command is killed',
     ...{ faults: only('cp-3', 'upgrade-hangs'), leap: { after: 5, hours: 8760 }, kills: [9] },
   },
-  { what: 'the stream of an installer is half open', faults: only('cp-1', 'upgrade-unheard') },
+  { what: 'the installer\'s stream is half-open', faults: only('cp-1', 'upgrade-unheard') },
 ];
 
-/** Nobody waits longer for something to happen; whoever ends the run switches machines off and on that do not come back. */
+/**
+ * How long the operator waits for progress. After that the run is interrupted, and machines that did not come back are
+ * power-cycled.
+ */
 const patience = minutes(4);
 
-/** The whole command once, with a person before it who presses Ctrl-C when nothing comes to its end any more. */
+/** Runs the command once, and presses Ctrl-C when it stops making progress. */
 async function runOnce(site: Site, argv: readonly string[], { staleAddress, leap }: Schedule, killAfter?: number) {
   const over = new AbortController();
   let interrupt = () => undefined as unknown;
@@ -106,7 +111,7 @@ async function keepPodOn(site: Site, node: string): Promise<void> {
   await kube.close();
 }
 
-/** Gives how often each machine had a system written. */
+/** Returns the number of installs on each machine. */
 async function live(schedule: Schedule, number: number): Promise<Readonly<Record<string, number>>> {
   const { faults, stuckOn, isTwo, kills } = schedule;
   const wish = {
@@ -125,14 +130,15 @@ async function live(schedule: Schedule, number: number): Promise<Readonly<Record
     const second = isTwo ? runOnce(site, await secondComputerWithKeys(site), schedule) : undefined;
     const runs = [await runOnce(site, ['rack.yaml'], schedule, kills[0])];
     if (second !== undefined) runs.push(await second);
-    // Machines that do not answer are what a person looks after, and the others are left alone.
+    // The operator attends only to unreachable machines.
     for (const { machine: name, fault: one } of faults) {
       if (one.kind !== 'shutdown-hangs') continue;
       const hanging = site.rack.machine(name);
       await hanging.powerOff();
       hanging.powerOn();
     }
-    // Whatever came out of it, he says the same again; at last with a clock that is right, which a run may have stopped for.
+    // The operator repeats the command whatever its result. The last run has a correct clock, because a wrong one may
+    // have stopped a run.
     for (const killAfter of kills.slice(1)) runs.push(await runOnce(site, ['rack.yaml'], schedule, killAfter));
     runs.push(await runOnce(site, ['rack.yaml'], { ...schedule, leap: undefined }));
     await check(site, schedule, runs);
@@ -141,7 +147,7 @@ async function live(schedule: Schedule, number: number): Promise<Readonly<Record
   return written;
 }
 
-/** What holds however it ended. */
+/** Asserts the invariants that hold for every outcome. */
 async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly SiteRun[]): Promise<void> {
   const { machines, departures } = site.rack.statistics();
   const story = runs.map(describeRun).join('\n');
@@ -156,11 +162,11 @@ async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly S
     if (isDoomed) expect(run.exitCode, story).not.toBe(0);
   }
   const kube = connectKube((await site.file('demo.kubeconfig')).text);
-  // The machine that was switched off and on may have had the shared address.
+  // The power-cycled machine may have held the VIP.
   while (!(await kube.readyz().catch(() => false))) await site.clock.sleep(seconds(5));
   const cordoned = (await kube.list('v1', 'Node')).filter(isCordoned).map(({ metadata }) => metadata.name);
   await kube.close();
-  // Who did not come back is kept free of pods, and nobody else.
+  // Only machines that did not come back stay cordoned.
   const ill = faults.map((one) => one.machine as string);
   expect(
     cordoned.filter((name) => !ill.includes(name)),
@@ -168,24 +174,24 @@ async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly S
   ).toEqual([]);
 }
 
-/** One life is an install and up to three upgrades. */
+/** One test is an install and up to three upgrade runs. */
 const timeout = 1_800_000;
 
-describe('an upgrade takes no second control plane down, and installs nothing twice', () => {
+describe('an upgrade never takes a second control plane down or installs twice', () => {
   it.concurrent.each(sampleOne('upgrade-schedules', examples))(
     'when $what',
     async ({ what: _, ...schedule }) => {
-      // It has come as far as its fault.
+      // The run got far enough to hit its fault.
       const struck = Object.fromEntries((schedule.faults ?? []).map((one) => [one.machine, 1]));
       expect(await live({ ...nothing, ...schedule }, [242, 243, 244, 249][life++]!)).toMatchObject(struck);
     },
     timeout,
   );
 
-  // A seed of its own makes every run of the suite the same; another one may be given to look further.
+  // A fixed seed makes the suite reproducible. Pass another one to explore more schedules.
   if (isExhaustive)
     it.concurrent.each([250, 251, 252, 253])(
-      'whatever goes wrong at site %i',
+      'under random faults on rack %i',
       (number) =>
         fc.assert(
           fc.asyncProperty(schedules, async (schedule) => {

@@ -6,7 +6,7 @@ import { expectExit } from '../site/expect-exit.ts';
 import type { Site } from '../site/start-site.ts';
 import { visitSite, withFault } from '../site/visit-site.ts';
 
-/** An installed rack whose rack file wants Talos v1.13.9 now. */
+/** An installed rack whose rack file now specifies Talos v1.13.9. */
 const at = (
   number: number,
   size: RackSize & { readonly talosVersion: string },
@@ -30,7 +30,7 @@ const at = (
   );
 
 describe('rackwright upgrade', () => {
-  it.concurrent('wants a reason for the outage of the only control plane, and brings Talos 1.12 to 1.13 by the older call', () =>
+  it.concurrent('requires --outage for a single control plane, and upgrades Talos 1.12 to 1.13 with the legacy API', () =>
     at(95, { controlPlanes: 1, workers: 1, talosVersion: 'v1.12.7' }, async (site) => {
       const refused = await site.run(['upgrade', 'rack.yaml', '--yes']);
       expectExit(refused, 3, 'agent/only-control-plane');
@@ -46,7 +46,7 @@ describe('rackwright upgrade', () => {
       );
     }));
 
-  it.concurrent('leaves a machine alone whose new system never came up, until rollback has mended what it boots', () =>
+  it.concurrent('skips a machine whose new version never booted, until rollback has fixed its default boot entry', () =>
     at(
       96,
       { controlPlanes: 1, workers: 1, talosVersion: 'v1.13.8' },
@@ -61,7 +61,7 @@ describe('rackwright upgrade', () => {
         });
         expect(killed.signal).toBe('SIGKILL');
         while (boot().broken.size === 0) await site.clock.sleep(seconds(1));
-        // Somebody at the console picks the old system: Talos keeps the broken one as its default.
+        // An operator selects the old version at the console. Talos keeps the broken one as its default.
         await machine.powerOff();
         boot().picked = 'Talos-v1.13.8.efi';
         machine.powerOn();
@@ -82,7 +82,7 @@ describe('rackwright upgrade', () => {
       ['node-1', { kind: 'upgrade-hangs', times: 1 }],
     ));
 
-  it.concurrent('keeps a canary cordoned that was not seen healthy, and touches nobody when it has gone back meanwhile', () =>
+  it.concurrent('keeps a canary cordoned until it is healthy, and changes no machine if it has rolled back meanwhile', () =>
     at(97, { controlPlanes: 1, workers: 1, talosVersion: 'v1.13.8' }, async (site) => {
       const command = ['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
       const cordoned = async () => {
@@ -104,7 +104,7 @@ describe('rackwright upgrade', () => {
       expectExit(left, 130);
       expect(await cordoned()).toEqual(['node-1']);
 
-      // What Talos does by itself when its new system fails behind the start of its API.
+      // Talos does this automatically when the new version fails after its API has started.
       const machine = site.rack.machine('node-1');
       await machine.powerOff();
       const { boot } = machine.disks.find(({ install }) => install !== undefined)!.install!;
@@ -116,7 +116,7 @@ describe('rackwright upgrade', () => {
 
       expectExit(await site.run([...command, '--machine', 'node-1', '--retry', 'upgrade/node-1']), 0);
       expect([await cordoned(), written()]).toEqual([[], [0, 2]]);
-      // The same once more, as behind Ctrl-C, does not lead forth again.
+      // Repeating the command, as after Ctrl-C, must not switch back to the new version.
       for (const _ of [1, 2]) {
         expectExit(await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']), 0);
         expect(boot.running).toBe('Talos-v1.13.8.efi');

@@ -13,7 +13,7 @@ import { withFault } from '../site/visit-site.ts';
 
 let number = 45;
 
-/** An installed rack, whose rack file wants a newer Talos now. */
+/** An installed rack whose rack file now specifies a newer Talos. */
 async function at(
   size: RackSize,
   visit: (site: Site) => Promise<void>,
@@ -42,7 +42,7 @@ const isDown = ({ type, ...event }: StampedEvent) =>
   type === 'step.started' && 'step' in event && event.step.startsWith('upgrade/');
 
 describe('rackwright upgrade', () => {
-  it.concurrent('brings one machine after another to the Talos of the rack file, each back before the next goes', () =>
+  it.concurrent('upgrades one machine at a time, and waits for each before starting the next', () =>
     at({ controlPlanes: 3, workers: 1 }, async (site) => {
       expectExit(await site.up(), 3, 'installer/settings-changed');
       const against = (gate: string) => ['upgrade', 'rack.yaml', '--dry-run', '--override', `${gate}=a node is scrap`];
@@ -58,7 +58,7 @@ describe('rackwright upgrade', () => {
       expectExit(run, 0);
       expect(upgraded(run).toSorted()).toEqual(['cp-1', 'cp-2', 'cp-3', 'node-1']);
       expect(upgraded(run).at(-1)).toBe('node-1');
-      // Between two machines that go down, the first is settled and open for pods again.
+      // Each machine is stable and uncordoned before the next one goes down.
       const steps = run.events.flatMap((event) => {
         if (isDown(event)) return ['down'];
         return event.type === 'step.done' && event.step.startsWith('uncordon/') ? ['back'] : [];
@@ -70,12 +70,12 @@ describe('rackwright upgrade', () => {
       expect([checked.exitCode, items.filter(({ status }) => status !== 'pass')]).toEqual([0, []]);
       expect(items.find(({ gate }) => gate === 'etcd-majority')?.machines).toEqual(['cp-1', 'cp-2', 'cp-3']);
 
-      // What the machines say now, and not what the run remembers.
+      // Checks the live state rather than the journal.
       expectExit(await site.run(['upgrade', 'rack.yaml', '--dry-run']), 0);
       expectExit(await site.up(), 0);
     }));
 
-  it.concurrent('stops at a machine that comes back with the old system, and upgrades it no second time by itself', () =>
+  it.concurrent('stops at a machine that comes back with the old version, and does not retry it automatically', () =>
     at(
       { controlPlanes: 3, workers: 0 },
       async (site) => {
@@ -93,7 +93,7 @@ describe('rackwright upgrade', () => {
         ),
     ));
 
-  it.concurrent('does not upgrade it from another computer either, although whoever began was killed before it fell back', () =>
+  it.concurrent('does not retry it from another computer either, even if the first run was killed before the rollback', () =>
     at(
       { controlPlanes: 1, workers: 1 },
       async (site) => {
@@ -111,7 +111,7 @@ describe('rackwright upgrade', () => {
       withFault('node-1', { kind: 'upgrade-panics', times: 1 }),
     ));
 
-  it.concurrent('goes on after a SIGKILL wherever it was: each machine boots its new system once, and no cordon is left', () =>
+  it.concurrent('resumes after a SIGKILL at any point: each machine boots the new version once, and no node stays cordoned', () =>
     at({ controlPlanes: 3, workers: 1 }, async (site) => {
       const boots = () => [...site.rack.statistics().machines.values()].reduce((sum, one) => sum + one.talosBoots, 0);
       const before = boots();
@@ -129,7 +129,7 @@ describe('rackwright upgrade', () => {
       ).toEqual(nodes.map(() => false));
     }));
 
-  it.concurrent('waits for a disruption budget, and leaves the machine open for pods when it is told to stop', () =>
+  it.concurrent('waits for a PodDisruptionBudget, and uncordons the node when interrupted', () =>
     at({ controlPlanes: 1, workers: 1 }, async (site) => {
       const kube = connectKube((await site.file('demo.kubeconfig')).text);
       const [name, namespace] = ['orders', 'default'];
@@ -156,7 +156,7 @@ describe('rackwright upgrade', () => {
       expect(upgraded(run)).toEqual([]);
     }));
 
-  it.concurrent('leaves a machine up while LINSTOR shows that the copies of its volume are cut off from each other, and is not done before all volumes are whole', () =>
+  it.concurrent('keeps a machine up while the replicas of its volume are disconnected, and finishes only when all volumes are healthy', () =>
     at({ controlPlanes: 1, workers: 1 }, async (site) => {
       const kube = connectKube((await site.file('demo.kubeconfig')).text);
       const metadata = { name: 'linstor-controller', namespace: 'default' };

@@ -7,7 +7,7 @@ import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 0 };
 
-it('a backup of etcd is taken while all is well, and also from the one that is left without a quorum', () =>
+it('takes an etcd backup from a healthy cluster, and from the last member without quorum', () =>
   visitSite(
     172,
     { change: (scenario) => resizeScenario(scenario, size), changeFile: (text) => resizeRackFile(text, size) },

@@ -7,7 +7,7 @@ import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
 const speed = 20;
 let number = 140;
 
-/** A rack of which all machines are there, and a rack file that names as many as `begin` says. */
+/** A rack with all machines present, and a rack file that lists only as many as `begin` specifies. */
 async function at(all: RackSize, begin: RackSize, visit: (site: Site, grow: () => Promise<void>) => Promise<void>) {
   let whole = '';
   const site = await startSite({
@@ -46,7 +46,7 @@ const succeeded = (run: SiteRun) => {
 };
 
 describe('rackwright node add', () => {
-  it.concurrent('brings new control planes in one after another, and workers beside them', () =>
+  it.concurrent('adds control planes one at a time, and workers in parallel', () =>
     at({ controlPlanes: 3, workers: 2 }, { controlPlanes: 1, workers: 1 }, async (site, grow) => {
       const none = await site.run(['node', 'add', 'rack.yaml', '--yes']);
       expectExit(none, 4, 'installer/no-cluster');
@@ -66,7 +66,7 @@ describe('rackwright node add', () => {
       succeeded(await site.run(['node', 'add', 'rack.yaml', '--dry-run']));
     }));
 
-  it.concurrent('brings a machine in by a rack file of which the others have nothing yet, and leaves those alone', () =>
+  it.concurrent('adds a machine from a rack file with pending changes, and leaves the other machines alone', () =>
     at({ controlPlanes: 1, workers: 2 }, { controlPlanes: 1, workers: 1 }, async (site, grow) => {
       succeeded(await site.up(yes('demo')));
       const configs = () => site.rack.statistics().machines.get('node-1')?.appliedConfigs;
@@ -76,20 +76,20 @@ describe('rackwright node add', () => {
       await site.changeFile((text) => `${text.replace('v1.34.1', 'v1.35.0')}${pending}\n`);
       expectExit(await site.run(['node', 'add', 'rack.yaml', ...yes('demo')]), 0);
       expect([wipes(site)['node-2'], wipes(site)['node-1'], configs()]).toEqual([1, 1, before]);
-      // The new one has what is pending, but for a kubelet that would be newer than the API server.
+      // The new machine gets the pending changes, except a kubelet that would be newer than the API server.
       const { out } = await site.run(['diff', 'rack.yaml', '-o', 'json'], { isPlain: true });
       const { items } = JSON.parse(out) as { items: MachineDifferences[] };
       const whatOf = (machine: string) =>
         items.find(({ name }) => name === machine)?.differences.map(({ what }) => what);
       expect(whatOf('node-2')).toEqual(['kubelet']);
       expect(whatOf('node-1')).toEqual(['kubelet', 'machine.sysctls.vm.swappiness']);
-      // An install of the whole rack would not bring the others there, and says so.
+      // `up` would not apply those changes to the other machines, and reports that.
       expectExit(await site.up(), 3, 'installer/settings-changed');
       await site.changeFile((text) => text.replace(/podSubnet: .*|cni: none/, 'cni: flannel'));
       expectExit(await site.run(['node', 'add', 'rack.yaml', '--yes']), 3, 'installer/settings-changed');
     }));
 
-  it.concurrent('refuses before it asks while etcd has lost a member', () =>
+  it.concurrent('refuses before prompting while an etcd member is down', () =>
     at({ controlPlanes: 3, workers: 1 }, { controlPlanes: 3, workers: 0 }, async (site, grow) => {
       succeeded(await site.up(yes('demo')));
       await site.rack.machine('cp-3').powerOff();
@@ -100,7 +100,7 @@ describe('rackwright node add', () => {
       expect(wipes(site)['node-1']).toBe(0);
     }));
 
-  it.concurrent('goes on after a SIGKILL wherever it was, and writes no disk twice', () =>
+  it.concurrent('resumes after a SIGKILL at any point, and writes no disk twice', () =>
     at({ controlPlanes: 3, workers: 1 }, { controlPlanes: 1, workers: 0 }, async (site, grow) => {
       succeeded(await site.up(yes('demo')));
       await grow();
@@ -116,14 +116,14 @@ describe('rackwright node add', () => {
 });
 
 describe('rackwright reset', () => {
-  it.concurrent('takes a control plane and a worker out, and both come back as new ones', () =>
+  it.concurrent('removes a control plane and a worker, which can then be added as new machines', () =>
     at({ controlPlanes: 3, workers: 1 }, { controlPlanes: 3, workers: 1 }, async (site) => {
       succeeded(await site.up(yes('demo')));
       const unasked = await site.run(['reset', 'rack.yaml', 'cp-2', '--yes']);
       expectExit(unasked, 3, 'installer/not-approved');
       expectExit(await site.run(['reset', 'rack.yaml', 'cp-9', ...yes('cp-9')]), 4);
 
-      // Only an install needs what installs Flux.
+      // Only an install needs the Flux manifest.
       await site.changeFile((text) => text.replace(/manifest: .*/, 'manifest: gone.yaml'));
       succeeded(await site.run(['reset', 'rack.yaml', 'cp-2', ...yes('cp-2')]));
       expect(members(site)).toEqual(['cp-1', 'cp-3']);
@@ -139,7 +139,7 @@ describe('rackwright reset', () => {
       expect(site.rack.statistics().bootstraps).toBe(1);
     }));
 
-  it.concurrent('goes on after a SIGKILL wherever it was', () =>
+  it.concurrent('resumes after a SIGKILL at any point', () =>
     at({ controlPlanes: 3, workers: 0 }, { controlPlanes: 3, workers: 0 }, async (site) => {
       succeeded(await site.up(yes('demo')));
       for (let killAfter = 2; killAfter < 9; killAfter++) {
@@ -151,7 +151,7 @@ describe('rackwright reset', () => {
       expect(wipes(site)).toMatchObject({ 'cp-1': 1, 'cp-2': 1, 'cp-3': 1 });
     }));
 
-  it.concurrent('leaves the last member of etcd where it is', () =>
+  it.concurrent('refuses to remove the last etcd member', () =>
     at({ controlPlanes: 1, workers: 0 }, { controlPlanes: 1, workers: 0 }, async (site) => {
       succeeded(await site.up(yes('demo')));
       const run = await site.run(['reset', 'rack.yaml', 'cp-1', ...yes('cp-1')]);

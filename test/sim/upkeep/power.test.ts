@@ -24,7 +24,7 @@ async function at(
   const site = await startSite({
     ...{ number, speed: 60, withBmc: true },
     change: (scenario) => more(resizeScenario(scenario, size)),
-    // Nobody calls its network trusted: who gets keys has to be known.
+    // The network is not marked as trusted, so a machine must be verified before it gets secrets.
     changeFile: (text) => resizeRackFile(text, size).replace(/^ *trustedBecause: .*\n/m, ''),
   });
   try {
@@ -50,8 +50,8 @@ const stepsOf = (run: SiteRun, type: 'plan.proposed' | 'step.started') =>
     return event.type === 'plan.proposed' ? event.plan.steps.map(({ id }) => id) : [event.step];
   });
 
-describe('a rack whose machines have management controllers', () => {
-  it('is switched on by up and known by its consoles, loses nobody that it needs, and is fenced from a machine that has died with its power on', () =>
+describe('a rack with BMCs', () => {
+  it('is powered on by up and verified by serial console, keeps required machines on, and fences a dead machine that still has power', () =>
     at(81, async (site) => {
       expect(await powerOf(site)).toEqual({ 'cp-1': 'off', 'cp-2': 'off', 'cp-3': 'off', 'node-1': 'off' });
       const tried = await site.up(['--dry-run']);
@@ -73,7 +73,7 @@ describe('a rack whose machines have management controllers', () => {
       expect(site.rack.statistics().machines.get('node-1')).toMatchObject({ powerOns: 2, networkOverrides: 1 });
 
       await site.rack.machine('cp-2').hang();
-      // Nobody types a name: its own switch says that it is off.
+      // No name has to be confirmed: its BMC reports that it is off.
       const fenced = await site.run(['reset', 'cp-2', 'rack.yaml', '--dead', '--yes']);
       expect([fenced.exitCode, faultsOf(fenced)]).toEqual([0, []]);
       expect(site.rack.machine('cp-2').isOn).toBe(false);
@@ -89,7 +89,7 @@ describe('a rack whose machines have management controllers', () => {
       expect(site.rack.machine('cp-3').isOn).toBe(true);
     }));
 
-  it('gets a machine back whose new kernel hangs, with nobody at its console', () =>
+  it('recovers a machine whose new kernel hangs, without an operator at the console', () =>
     at(
       82,
       async (site) => {
@@ -99,7 +99,7 @@ describe('a rack whose machines have management controllers', () => {
         expectExit(await site.run(['upgrade', 'rack.yaml', '--machine', 'node-1', '--yes']), 7, 'agent/not-back');
         const rollback = ['rollback', 'node-1', 'rack.yaml', '--boot-menu', '--yes'];
         const { boot } = site.rack.machine('node-1').disks.find(({ install }) => install !== undefined)!.install!;
-        // The same once more must not lead forth to the broken one.
+        // Repeating the command must not switch back to the broken version.
         for (const isFirst of [true, false]) {
           const run = await site.run(rollback);
           expectExit(run, 0);

@@ -13,7 +13,7 @@ const doneOf = ({ events }: SiteRun, kind: string) =>
     event.type === 'step.done' && event.step.startsWith(`${kind}/`) ? [event.step.slice(kind.length + 1)] : [],
   );
 
-it('a whole rack is backed up, goes off with its control planes last, and comes back with them first; two of them that lose their power are switched on, not given up, wherever that is killed', () =>
+it('backs up a rack, powers control planes off last and on first, and powers on two that lost power instead of removing them, across kills', () =>
   visitSite(
     229,
     {

@@ -19,7 +19,7 @@ const at = (number: number, size: RackSize, visit: (site: Site) => Promise<void>
     async (site) => {
       expectExit(await site.up(), 0);
       await visit(site);
-      // What machines run is what the rack file and the new keys come to.
+      // The machines run the config that the rack file and the new secrets produce.
       expectExit(await site.run(['diff', 'rack.yaml'], { isPlain: true }), 0);
       expectExit(await site.up(), 0);
       expect(JSON.stringify(await site.journal())).not.toMatch(/PRIVATE KEY|LS0tLS1CRUdJTi/);
@@ -27,7 +27,7 @@ const at = (number: number, size: RackSize, visit: (site: Site) => Promise<void>
   );
 
 describe('rackwright secrets rotate', () => {
-  it.concurrent('talos: killed behind every record, its talosconfig opens all machines each time, and the old one none at the end', () =>
+  it.concurrent('talos: the talosconfig works on all machines after a kill at any record, and the old one on none at the end', () =>
     at(246, { controlPlanes: 1, workers: 1 }, async (site) => {
       const contexts = async () => parseTalosconfig((await site.file('demo.talosconfig')).text).contexts;
       const keysNow = async () => (await contexts())[0]!.keys!;
@@ -55,7 +55,7 @@ describe('rackwright secrets rotate', () => {
       expect([ca.includes(old.ca.trim()), (await contexts()).length]).toEqual([false, 1]);
     }));
 
-  it.concurrent('kubernetes: stops for pods that know the old authority alone, lets no whole config out meanwhile, and goes on', () =>
+  it.concurrent('kubernetes: stops for pods that trust only the old CA, blocks full config applies meanwhile, and resumes', () =>
     at(247, { controlPlanes: 3, workers: 1, talosVersion: 'v1.14.8' }, async (site) => {
       const old = (await site.file('demo.kubeconfig')).text;
       const before = connectKube(old);
@@ -67,7 +67,7 @@ describe('rackwright secrets rotate', () => {
       for (const other of ['up', 'node add', 'upgrade', 'secrets rotate talos'])
         expectExit(await site.run([...other.split(' '), 'rack.yaml', '--yes']), 3, 'rack/rotation-unfinished');
       expect((await site.run(['status', 'rack.yaml'], { isPlain: true })).out).toContain('secrets rotate kubernetes');
-      // In place of one that knows the old authority, of one that knows both, and of one that was lost.
+      // Replaces one that trusts the old CA, one that trusts both, and one that was lost.
       for (const isLost of [false, false, true]) {
         if (isLost) await rm(`${site.folder}/demo.kubeconfig`);
         expectExit(await site.run(['kubeconfig', 'rack.yaml'], { isPlain: true }), 0);

@@ -8,7 +8,7 @@ import { startSite } from '../site/start-site.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 
-it('works beside `up`, tells that a cluster is well, and within 5 s that etcd has lost its majority when two control planes lose power', async () => {
+it('runs alongside `up`, reports a healthy cluster, and reports lost quorum within 5 s of two control planes losing power', async () => {
   const site = await startSite({
     number: 186,
     speed: 20,
@@ -27,7 +27,7 @@ it('works beside `up`, tells that a cluster is well, and within 5 s that etcd ha
     };
     expectExit(await site.up(undefined, { onEvent }), 0);
     expect((await beside)?.lines).toContainEqual(expect.objectContaining({ kind: 'work-under-way' }));
-    // Flux brings the pod network, and nodes are Ready a while after that.
+    // Flux installs the CNI, and the nodes become Ready shortly after.
     await site.clock.sleep(minutes(3));
     const journal = await site.journal();
     const well = await status();

@@ -10,7 +10,7 @@ import { visitSite } from '../site/visit-site.ts';
 const size = { controlPlanes: 1, workers: 2 };
 const storage: Readonly<Record<string, readonly object[]>> = {
   'node-1': [{ serial: 'S64GNE0T700211' }, { wwid: 'naa.5000c500a1b2c3d4' }],
-  // An old volume group is on it.
+  // It holds an old volume group.
   'node-2': [{ serial: 'S64GNE0T700221' }],
 };
 
@@ -20,7 +20,7 @@ function withStorage(text: string, disks = storage): string {
   return stringify({ ...file, machines, nodeAgent: 'registry.lab/rackwright/node-agent:0.1.0' });
 }
 
-it.concurrent('storage makes a pool of exactly the disks for data, once wherever it is killed, and wipes an old one only for its name', () =>
+it.concurrent('storage apply creates a pool on exactly the data disks, once across kills, and wipes a used disk only when confirmed by name', () =>
   visitSite(
     237,
     {
@@ -43,7 +43,8 @@ it.concurrent('storage makes a pool of exactly the disks for data, once wherever
       expect(plan?.checks?.[0]?.says).toContain('/dev/nvme1n1 (serial S64GNE0T700221) holds lvm2-pv');
 
       const onOne = [...apply, '--yes', '--machine', 'node-1'];
-      // Behind its look at the disks, behind "started" and before LINSTOR is asked, and with the pool there.
+      // Kill points: after reading the disks, after "started" but before the LINSTOR request, and after the pool
+      // exists.
       for (const killAfter of [2, 2, 3]) expectExit(await site.run(onOne, { killAfter }), 'SIGKILL');
       const started = (await site.journal()).filter(
         ({ record: { type, step } }) => `${type} ${step}` === 'step.started pool/node-1',
@@ -59,10 +60,10 @@ it.concurrent('storage makes a pool of exactly the disks for data, once wherever
       const [lost, ...others] = refused.events.find((event) => event.type === 'plan.proposed')?.plan.machines ?? [];
       expect([lost?.name, others]).toEqual(['node-2', []]);
       expect(lost?.pool?.[0]?.signatures).toContain('volume group old with data');
-      // Behind "started", and before the node agent is asked.
+      // After "started", but before the node agent is called.
       expectExit(await site.run([...wipe, '--confirm', 'node-2'], { killAfter: 2 }), 'SIGKILL');
       expectExit(await site.run([...wipe, '--confirm', 'node-2']), 0);
-      // With two pools there can be a volume, which is written and read before this is called done.
+      // With two pools a test volume can be created. It is written and read before the run is done.
       const last = await site.run([...apply, '--yes']);
       expectExit(last, 0);
       const steps = last.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
@@ -91,7 +92,7 @@ it.concurrent('storage makes a pool of exactly the disks for data, once wherever
 const three = { controlPlanes: 1, workers: 3 };
 const oneEach = Object.fromEntries([1, 2, 3].map((at) => [`node-${at}`, [{ serial: `S64GNE0T7002${at}1` }]]));
 
-it.concurrent('node remove moves copies off first and once, refuses where they have nowhere to go, and gives up none that may be the last', ({
+it.concurrent('node remove evacuates replicas first and only once, refuses if they cannot be placed, and never drops a possibly last replica', ({
   onTestFinished,
 }) =>
   visitSite(
