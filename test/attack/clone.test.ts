@@ -56,7 +56,7 @@ describe('an impostor that copies the identifiers of a control plane', () => {
       await site.clock.sleep(minutes(6));
       const run = await site.up(yes);
       expectExit(run, 6);
-      expect(faultsOf(run)[0]?.title).toMatch(/cp-1.*\.1\.11 shows the certificate \S{44}, \S+\.1\.66 shows/s);
+      expect(faultsOf(run)[0]?.title).toMatch(/cp-1.*\.1\.11 presents certificate \S{44}, \S+\.1\.66 presents/s);
       expect([configsOf(site, 'cp-1'), configsOf(site, 'clone')]).toEqual([0, 0]);
     }));
 

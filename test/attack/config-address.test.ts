@@ -78,7 +78,7 @@ describe('the URL of the boot config', () => {
     expect(await fetchConfig(path)).toBe(own);
   });
 
-  it('is refused to other clients before, during and after the machine\'s download', async () => {
+  it("is refused to other clients before, during and after the machine's download", async () => {
     const path = await pathFor(machine.address);
     expect(await fetchConfig(path, other.address)).toBe('404');
     const fetching = await network.request('GET', path, machine.address);
@@ -96,7 +96,7 @@ describe('the URL of the boot config', () => {
     expect([await fetchConfig(path), await fetchConfig(its, other.address)]).toEqual([own, 'of 52:54:00:00:00:02']);
   });
 
-  it('still works after another address requested a script in the machine\'s name', async () => {
+  it("still works after another address requested a script in the machine's name", async () => {
     const path = await pathFor(machine.address);
     takes('10.0.0.77', machine);
     const stolen = await pathFor('10.0.0.77');

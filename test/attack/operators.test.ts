@@ -34,7 +34,9 @@ describe('two concurrent operators', () => {
       const [up, reset, elsewhere] = await Promise.all(others);
       for (const run of [up, reset]) expectExit(run!, 5, 'platform/held-by-another');
       expectExit(elsewhere!, 6, 'core/step-timeout');
-      expect(faultsOf(elsewhere!)[0]?.title).toMatch(/cp-1.*is of another cluster, or somebody else installs it now/);
+      expect(faultsOf(elsewhere!)[0]?.title).toMatch(
+        /cp-1.*belongs to another cluster, or another operator is installing it/,
+      );
       expect(site.rack.statistics()).toMatchObject({ bootstraps: 1, refusedBootstraps: 0 });
       expect(['cp-1', 'node-1'].map((name) => wipesOf(site, name))).toEqual([1, 1]);
     }));
@@ -60,6 +62,6 @@ describe('two concurrent operators', () => {
       const words = runs.flatMap(({ events }) =>
         events.flatMap((one) => (one.type === 'plan.doubted' ? [one.reason] : [])),
       );
-      expect(words.filter((word) => /ended without giving back its claim/.test(word))).toHaveLength(1);
+      expect(words.filter((word) => /exited without releasing the cluster lock/.test(word))).toHaveLength(1);
     }));
 });

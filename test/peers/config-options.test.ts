@@ -69,36 +69,44 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
   const configOf = (role: 'controlplane' | 'worker', variation: Parameters<typeof exampleSpec>[0], bundle = secrets) =>
     renderMachineConfig({ ...exampleRequest(role, exampleSpec({ talos: release, ...variation })), secrets: bundle });
 
-  it.each(modes)('accepts and correctly parses a %s bond with VLANs, mirrors, failure domains and patches', async (mode) => {
-    for (const role of ['controlplane', 'worker'] as const) {
-      const machine = {
-        network: bonded(mode),
-        failureDomain: { rack: 'a1', pdu: 'p1' },
-        storage: [{ serial: 'DATA' }],
-      };
-      const variation = {
-        network: { gateway: '10.0.0.1' },
-        rack: { registries, patches: patchesFor(contract) },
-        machine,
-      };
-      const verdict = await judge(configOf(role, variation));
-      expect(verdict).toMatchObject({ error: '', warnings: [] });
-      expect(verdict.understood).toMatchObject({
-        installDisks: [exampleDisk.name],
-        nodeLabels: { 'topology.kubernetes.io/zone': 'a1', 'rackwright.dev/pdu': 'p1' },
-      });
-      const own = { addresses: [role === 'controlplane' ? '10.0.0.11/24' : '10.0.0.12/24'], gateways: ['10.0.0.1'] };
-      if (hasSince(contract, 'v1.12')) {
+  it.each(modes)(
+    'accepts and correctly parses a %s bond with VLANs, mirrors, failure domains and patches',
+    async (mode) => {
+      for (const role of ['controlplane', 'worker'] as const) {
+        const machine = {
+          network: bonded(mode),
+          failureDomain: { rack: 'a1', pdu: 'p1' },
+          storage: [{ serial: 'DATA' }],
+        };
+        const variation = {
+          network: { gateway: '10.0.0.1' },
+          rack: { registries, patches: patchesFor(contract) },
+          machine,
+        };
+        const verdict = await judge(configOf(role, variation));
+        expect(verdict).toMatchObject({ error: '', warnings: [] });
         expect(verdict.understood).toMatchObject({
-          links: { bond0: { addresses: [] }, 'bond0.20': own, 'bond0.40': { gateways: [] }, enp3s0: { addresses: [] } },
-          vips: role === 'controlplane' ? { '10.0.0.10': 'bond0.20' } : {},
+          installDisks: [exampleDisk.name],
+          nodeLabels: { 'topology.kubernetes.io/zone': 'a1', 'rackwright.dev/pdu': 'p1' },
         });
+        const own = { addresses: [role === 'controlplane' ? '10.0.0.11/24' : '10.0.0.12/24'], gateways: ['10.0.0.1'] };
+        if (hasSince(contract, 'v1.12')) {
+          expect(verdict.understood).toMatchObject({
+            links: {
+              bond0: { addresses: [] },
+              'bond0.20': own,
+              'bond0.40': { gateways: [] },
+              enp3s0: { addresses: [] },
+            },
+            vips: role === 'controlplane' ? { '10.0.0.10': 'bond0.20' } : {},
+          });
+        }
+        const [main] = parseConfigText(verdict.encoded);
+        expect(main).toMatchObject({ machine: { sysctls: { 'vm.max_map_count': '262144' } } });
+        expect(verdict.encoded).toContain(role === 'worker' ? 'name: drbd' : 'audit-log-maxage: "30"');
       }
-      const [main] = parseConfigText(verdict.encoded);
-      expect(main).toMatchObject({ machine: { sysctls: { 'vm.max_map_count': '262144' } } });
-      expect(verdict.encoded).toContain(role === 'worker' ? 'name: drbd' : 'audit-log-maxage: "30"');
-    }
-  });
+    },
+  );
 
   it('accepts DHCP, a schematic, kubelet and etcd subnets, and an AES-CBC secret', async () => {
     const { secretboxEncryptionSecret, ...rest } = secrets;

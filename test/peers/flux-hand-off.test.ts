@@ -82,8 +82,8 @@ describe.each([
 
   it('are waited for while their CRDs are missing', async () => {
     const sentence =
-      'The Kubernetes API did not apply GitRepository flux-system/flux-system: its kind is not defined there';
-    await handOff(git()).waitsFor(new RegExp(`^${sentence}$`));
+      /^Kubernetes API request failed \(apply GitRepository flux-system\/flux-system\): the server does not have this resource type$/;
+    await handOff(git()).waitsFor(sentence);
   });
 
   it('are installed and configured, and the hand-off is done once they have applied the revision', async () => {
@@ -151,7 +151,7 @@ describe.each([
     const suspended = (suspend: boolean) => ({ ...kustomization, spec: { ...specOf(kustomization), suspend } });
     await asOperator(suspended(true));
     const { waitsFor, result } = handOff(git());
-    await waitsFor(/^Kustomization flux-system\/flux-system: it is suspended/);
+    await waitsFor(/^Kustomization flux-system\/flux-system: suspended;/);
     expect(await shapeOf(kustomization)).toEqual(['never seen']);
     await asOperator(suspended(false));
     expect(await result).toMatchObject({ done: handedOff });
@@ -164,7 +164,7 @@ describe.each([
     await asOperator({ ...kustomization, spec: changed });
     const believed = ['Ready True ReconciliationSucceeded (old)', 'seen'];
     await expect.poll(() => shapeOf(kustomization), soon).toEqual(believed);
-    await handOff(git({ path: './broken' })).waitsFor(/: it is suspended/);
+    await handOff(git({ path: './broken' })).waitsFor(/: suspended;/);
   });
 
   it('are only read after a confirmed hand-off, and do not count as handed off with another URL', async () => {

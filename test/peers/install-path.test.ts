@@ -56,7 +56,7 @@ const rackFile = {
   },
 };
 
-describe('an install on a node built from Go\'s TLS and gRPC and Talos\' machinery', () => {
+describe("an install on a node built from Go's TLS and gRPC and Talos' machinery", () => {
   let folder: string;
   let node: InstallingNode;
   const events: StampedEvent[] = [];

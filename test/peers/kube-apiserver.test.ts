@@ -248,7 +248,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect(await refused()).toMatchObject({ code: 'kube/unavailable', kind: 'environment' });
     const healthy = { observedGeneration: 1, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 };
     await report(budget, { ...healthy, disruptionsAllowed: 0 });
-    expect((await refused()).message).toContain('evict Pod default/web: TooManyRequests');
+    expect((await refused()).message).toContain('(evict Pod default/web): TooManyRequests');
     expect(await client.get('v1', 'Pod', 'web', 'default')).toBeDefined();
     await report(budget, { ...healthy, disruptionsAllowed: 1 });
     await client.evict('web', 'default');
@@ -296,7 +296,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
       await report(node(false), { conditions: [{ type: 'Ready', status: 'True' }] });
       const proxy = workload('DaemonSet', 'kube-proxy');
       await client.apply(proxy);
-      expect(await systemPods()).toEqual(reasoned('DaemonSet kube-system/kube-proxy: its controller has not seen it'));
+      expect(await systemPods()).toEqual(reasoned('DaemonSet kube-system/kube-proxy: not observed by its controller'));
       const counts = {
         observedGeneration: 1,
         currentNumberScheduled: 1,

@@ -62,25 +62,22 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
     expect(theirs.admin).toMatchObject({ subject: 'O=os:admin', keyUsage: 1, extKeyUsages: [2], seconds: 8760 * 3600 });
   });
 
-  it.each(['v1.2', 'v1.6', undefined])(
-    'survive a round trip through Rackwright (contract %s)',
-    async (contract) => {
-      const theirs = await created(contract);
-      const read = parseSecretsFile(theirs.secrets);
-      expect(() => checkSecrets(read, clock)).not.toThrow();
-      expect(read.aescbcEncryptionSecret !== undefined).toBe(contract === 'v1.2');
-      const written = renderSecretsFile(read);
-      expect(parse(written)).toEqual(parse(theirs.secrets));
-      const answer = await ask({ secrets: written });
-      expect(answer.secrets).toMatchObject({ error: '', authorities: theirs.authorities, rewritten: theirs.secrets });
-      const { contexts, context } = parseTalosconfig(theirs.talosconfig);
-      expect({ context, contexts }).toMatchObject({ context: 'rack-1', contexts: [{ endpoints: ['10.0.0.11'] }] });
-      expect(() => checkTalosKeys(contexts[0]!.keys!, clock, read)).not.toThrow();
-      expect(
-        listCertificates({ secrets: read, talosconfig: { contexts } }, clock).map(({ daysLeft }) => daysLeft),
-      ).toEqual([364, 3649, 3649, 3649, 3649, 3649]);
-    },
-  );
+  it.each(['v1.2', 'v1.6', undefined])('survive a round trip through Rackwright (contract %s)', async (contract) => {
+    const theirs = await created(contract);
+    const read = parseSecretsFile(theirs.secrets);
+    expect(() => checkSecrets(read, clock)).not.toThrow();
+    expect(read.aescbcEncryptionSecret !== undefined).toBe(contract === 'v1.2');
+    const written = renderSecretsFile(read);
+    expect(parse(written)).toEqual(parse(theirs.secrets));
+    const answer = await ask({ secrets: written });
+    expect(answer.secrets).toMatchObject({ error: '', authorities: theirs.authorities, rewritten: theirs.secrets });
+    const { contexts, context } = parseTalosconfig(theirs.talosconfig);
+    expect({ context, contexts }).toMatchObject({ context: 'rack-1', contexts: [{ endpoints: ['10.0.0.11'] }] });
+    expect(() => checkTalosKeys(contexts[0]!.keys!, clock, read)).not.toThrow();
+    expect(
+      listCertificates({ secrets: read, talosconfig: { contexts } }, clock).map(({ daysLeft }) => daysLeft),
+    ).toEqual([364, 3649, 3649, 3649, 3649, 3649]);
+  });
 
   it('let Rackwright sign client certificates of any role that Talos accepts', async () => {
     const read = parseSecretsFile((await created()).secrets);
@@ -128,7 +125,7 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
     const other = parseSecretsFile((await created()).secrets);
     const mixed = { ...secrets, osCa: { crt: secrets.osCa.crt, key: other.osCa.key } };
     expect((await ask({ secrets: renderSecretsFile(mixed) })).secrets?.error).toMatch(/key/);
-    expect(() => checkSecrets(mixed, clock)).toThrow(/do not belong together/);
+    expect(() => checkSecrets(mixed, clock)).toThrow(/key does not match its certificate/);
     const whole = renderSecretsFile(secrets);
     const parts = [
       / {4}id: .*\n/,

@@ -214,7 +214,7 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
     await expect(failed).rejects.toMatchObject({
       code: 'talos/installer-failed',
       kind: 'operator',
-      message: expect.stringContaining('ended with 3: first line / second line / last') as string,
+      message: expect.stringContaining('exited with code 3: first line / second line / last') as string,
     });
     await node.heard();
     expect((await both(client.lifecycleUpgrade({ image: 'cut', from })))[2]).toBe('talos/stream-cut');

@@ -145,7 +145,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     ]);
     expect(staticPods.toSorted((a, b) => a.name.localeCompare(b.name))).toEqual([
       { name: 'kube-system/kube-apiserver' },
-      { name: 'kube-system/kube-controller-manager', problem: 'its kubelet has not started it' },
+      { name: 'kube-system/kube-controller-manager', problem: 'has not been started by the kubelet' },
       {
         name: 'kube-system/kube-scheduler',
         problem: 'is not ready: containers with unready status: [kube-scheduler]',

@@ -13,8 +13,8 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   await one.types('node-3');
   await one.shows(/pool data[^]*y\/N/);
   await one.types('y');
-  await one.shows(/done +It is read on node-\d[^]*node-1, node-3 have the pool data/);
-  const said = await one.shows(/kubectl get nodes +the cluster itself/);
+  await one.shows(/done +Read the test volume on node-\d[^]*pool data created on node-1, node-3/);
+  const said = await one.shows(/kubectl get nodes +query the cluster/);
   const enter = /\. \/\S+\/enter/.exec(said)?.[0] ?? '';
 
   const two = await site.terminal('two');
@@ -28,7 +28,7 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
 
   // Shows another process's run, or the last one, and exits with that run's exit code.
   await two.runs('rackwright watch; echo "it was $?"');
-  await two.sees(/up has ended[^]*\[3 run\]/);
+  await two.sees(/up ended: [^]*\[3 run\]/);
   await two.presses('q');
   await two.shows(/^it was 0$/m);
 
@@ -40,16 +40,16 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   for (const key of ['is running', 'Enter']) await two.presses(key);
   await two.sees(/\d\d:\d\d:\d\d \[talos\] machine is running/);
   await two.presses('4');
-  await two.sees(/ok +etcd +3 of 3 members vote/);
+  await two.sees(/ok +etcd +3\/3 members healthy/);
   await two.presses('D');
-  await two.sees(/rackwright diff rack\.yaml[^]*It ended with exit code \d\. Enter goes back to the screen\./);
+  await two.sees(/rackwright diff rack\.yaml[^]*Exited with code \d\. Press Enter to return to the TUI\./);
   await two.presses('Enter');
-  await two.sees(/\[4 checks\][^]*q leaves/);
+  await two.sees(/\[4 checks\][^]*q quit/);
   await two.presses('q');
-  await two.sees(/goes back to the screen\.\n+[#$]/);
+  await two.sees(/return to the TUI\.\n+[#$]/);
   await two.runs('echo still here');
   await two.shows(/^still here$/m);
 
   await one.presses('C-c');
-  await one.shows(/The rack is off, and its files are gone\./);
+  await one.shows(/The rack was shut down and its files were deleted\./);
 });

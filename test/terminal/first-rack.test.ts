@@ -21,7 +21,7 @@ it('a user discovers a network, installs the machines without rebooting them, an
   await terminal.runs('rackwright up rack.yaml');
   await terminal.shows(/This destroys data on node-2\. Type its name/);
   await terminal.types('node-22');
-  await terminal.shows(/"node-22" is not node-2\. Nothing was written so far\.\n.*Type its name/);
+  await terminal.shows(/"node-22" does not match node-2\. Nothing has been written yet\.\n.*Type its name/);
   await terminal.types('node-2');
   await terminal.shows(/up: \d+ of \d+ steps in .*about \d+ min left/);
   await terminal.presses('7');

@@ -7,15 +7,15 @@ import type { Terminal } from './terminal.ts';
 /** Presses a key, which shows its command line, and then Enter, which runs it. */
 async function begins(terminal: Terminal, key: string, line: string): Promise<void> {
   await terminal.presses(key);
-  await terminal.sees(new RegExp(`rackwright ${line}\\s+enter begins it`));
+  await terminal.sees(new RegExp(`rackwright ${line}\\s+enter to run`));
   await terminal.presses('Enter');
 }
 
 async function endsWith(terminal: Terminal, code: number): Promise<void> {
-  const said = await terminal.sees(/Enter goes back to the screen\.\s*$/, 240_000);
-  expect(said).toMatch(new RegExp(`exit code ${code}\\. Enter goes back to the screen\\.\\s*$`));
+  const said = await terminal.sees(/Press Enter to return to the TUI\.\s*$/, 240_000);
+  expect(said).toMatch(new RegExp(`Exited with code ${code}\\. Press Enter to return to the TUI\\.\\s*$`));
   await terminal.presses('Enter');
-  await terminal.sees(/q leaves/);
+  await terminal.sees(/q quit/);
 }
 
 it.concurrent.for([
@@ -41,19 +41,19 @@ it.concurrent.for([
     await one.sees(/○ 3c:ec:ef:77:01:11 +found/);
     await one.sees(/○ 3c:ec:ef:77:02:23 +found/);
     await one.presses('C-c');
-    await one.answers(/not to be in the cluster \[none\]:/);
+    await one.answers(/to exclude from the cluster \[none\]:/);
     await one.answers(/control planes \[1\]:/);
-    await one.sees(/disk for Talos on node-1:/);
+    await one.sees(/install disk for node-1:/);
     await one.presses('C-c');
     await endsWith(one, 130);
 
     await begins(one, 'Enter', 'wizard --interface lo');
-    await one.sees(/goes on where it was left/);
-    await one.answers(/disk for Talos on node-1:/, '2');
-    for (const proposed of [/Name of the cluster/, /of the router/, /of DNS servers/, /of time servers/])
+    await one.sees(/Resuming from the saved draft/);
+    await one.answers(/install disk for node-1:/, '2');
+    for (const proposed of [/Cluster name/, /Default gateway/, /of DNS servers/, /of time servers/])
       await one.answers(proposed);
-    await one.answers(/Shared address in/, '127.77.0.10');
-    await one.answers(/addresses in a row/, '127.77.0.11');
+    await one.answers(/Control plane VIP in/, '127.77.0.10');
+    await one.answers(/First address of a free range/, '127.77.0.11');
     await endsWith(one, 0);
 
     await one.sees(/cp-1[^]*node-1/);
@@ -70,18 +70,18 @@ it.concurrent.for([
     await begins(one, 'u', 'upgrade rack.yaml --machine node-1');
     await one.sees(/Run these steps\?/, 150_000);
     const two = await sitDown('two');
-    await two.sees(/q leaves/);
+    await two.sees(/q quit/);
     await begins(two, 'z', 'pause rack.yaml');
     await endsWith(two, 0);
     await one.answers(/Run these steps\?/, 'y');
     await two.presses('3');
     for (const terminal of [one, two]) await terminal.sees(/\[3 run\][^]*paused/);
     await two.resize(120, 30);
-    await two.sees(/^(.*\n){28,29}.*q leaves/);
+    await two.sees(/^(.*\n){28,29}.*q quit/);
     await begins(two, 'Z', 'resume rack.yaml');
     await endsWith(two, 0);
     await two.presses('q');
-    await two.sees(/The run goes on: rackwright upgrade/);
+    await two.sees(/Still running: rackwright upgrade/);
     await one.sees(/node-1 runs Talos v1\.13\.10/, 240_000);
     await endsWith(one, 0);
   },

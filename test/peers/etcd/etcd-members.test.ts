@@ -127,7 +127,7 @@ describe('real etcd members', { timeout: 180_000 }, () => {
       '--peer-urls=http://127.104.1.5:2380',
     );
     expect(await listed()).toHaveLength(5);
-    expect(await drop('a member without a name', BigInt(`0x${/Member +(\w+) added/.exec(said)?.[1]}`))).toEqual([]);
+    expect(await drop('an unnamed member', BigInt(`0x${/Member +(\w+) added/.exec(said)?.[1]}`))).toEqual([]);
     expect(await listed()).toEqual(['cp-1', 'cp-2', 'cp-3', 'cp-4']);
   });
 
@@ -183,7 +183,7 @@ describe('real etcd members', { timeout: 180_000 }, () => {
       corruptMemberPlan({ id: await idOf(`cp-${at + 1}`), name: `cp-${at + 1}`, entry: site.controlPlanes[at] }, site);
     expect(await run(await planFor(1))).toEqual(['installer/quorum-in-danger']);
     const plan = await planFor(0);
-    await expect(applyStep(plan.at(-1)!)).rejects.toThrow('still has a member that it calls corrupt');
+    await expect(applyStep(plan.at(-1)!)).rejects.toThrow('still has a member that it reports as corrupt');
     expect(await run(plan)).toEqual([]);
     await etcdctl('put', 'a', 'b');
     expect(await etcdctl('get', '/registry/secrets/a')).toContain('the right data');

@@ -103,7 +103,7 @@ it('rejects a list that comes with an error', async () => {
   await expect(readStorage(kube)).rejects.toMatchObject({ code: 'kube/linstor-silent', kind: 'environment' });
 });
 
-it('rejects a server that is not signed by the pod\'s CA', async () => {
+it("rejects a server that is not signed by the pod's CA", async () => {
   await writeFile(join(folder, 'ca.crt'), (await createKubeCredentials()).authority.crt);
   await expect(readStorage(kube)).rejects.toThrow(/curl: \((35|60)\)/);
 });

@@ -89,7 +89,7 @@ it('the LINSTOR database is compared without its controller, and an unreachable 
     const machines = healthySpec.machines.slice(0, devices.length);
     const talos: ClusterAccess['talos'] = async (entry, use) => {
       const relativePath = devices[machines.indexOf(entry)];
-      if (relativePath === undefined) throw new Error('nobody answers');
+      if (relativePath === undefined) throw new Error('no response');
       return use({ listFiles: () => [{ relativePath }] } as unknown as TalosClient);
     };
     return (await volumesGate({ kube, talos }, () => machines).check(undefined, signal)).kind;

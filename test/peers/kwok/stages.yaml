@@ -1,4 +1,4 @@
-# What kwok does in the place of kubelets. Pods take their time, so that a disruption budget has something to wait for.
+# The kubelet behaviour that kwok simulates. Pods are slow on purpose, so that a PodDisruptionBudget has something to wait for.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata: { name: node-is-ready }

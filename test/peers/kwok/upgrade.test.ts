@@ -101,10 +101,13 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
   });
 
   it('names a blocking PodDisruptionBudget before and during the wait, and leaves the node unchanged', async () => {
-    const run = await leftAt(nodes.find((name) => witness.appsOn(name).includes('ledger'))!, /budget default\/ledger/);
+    const run = await leftAt(
+      nodes.find((name) => witness.appsOn(name).includes('ledger'))!,
+      /PodDisruptionBudget default\/ledger/,
+    );
     expectExit(run, 130);
     expect(reasons(run).join('\n')).toMatch(
-      /held by their disruption budget now.*ledger[^]*budget default\/ledger of ReplicaSet .* since 20.*1 are healthy, and it wants 1/,
+      /blocked by a PodDisruptionBudget.*ledger[^]*\(ReplicaSet .*\): PodDisruptionBudget default\/ledger allows 0 disruptions since 20.*\(1 healthy, 1 required\)/,
     );
     expect([witness.fewest.get('ledger'), await cordoned(), written()]).toEqual([undefined, [], []]);
   });

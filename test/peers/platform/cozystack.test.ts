@@ -61,10 +61,10 @@ const rack = rackWith({
 
 it('hands off to a simulated Cozystack operator with real CRDs, and is done only when the last release is ready', async () => {
   const { waitsFor, result } = up(rack);
-  await waitsFor(/^PackageSource cozystack.cozystack-platform is not there/);
+  await waitsFor(/^PackageSource cozystack.cozystack-platform not found/);
   for (const one of definitions.filter(({ metadata }) => /^(package|helmrelease)/.test(metadata.name))) await make(one);
   await make(cozy('PackageSource', 'cozystack-platform'));
-  await waitsFor(/^Package cozystack.cozystack-platform: it is not Ready/);
+  await waitsFor(/^Package cozystack.cozystack-platform: not Ready yet/);
   const [wish] = await client.list('cozystack.io/v1alpha1', 'Package');
   const values = {
     publishing: { host: 'lab.example', apiServerEndpoint: 'https://10.0.0.10:6443' },
@@ -73,7 +73,7 @@ it('hands off to a simulated Cozystack operator with real CRDs, and is done only
   expect(wish?.['spec']).toMatchObject({ variant: 'isp-full', components: { platform: { values } } });
 
   await ready(wish!);
-  await waitsFor(/HelmRelease cozy-system\/cozystack-platform is not there/);
+  await waitsFor(/HelmRelease cozy-system\/cozystack-platform not found/);
   const networking = await make(cozy('Package', 'networking'));
   await ready(await make(release('cozystack-platform', 'cozystack-platform')));
   await waitsFor(/^1 of 2 ready; Package cozystack.networking/);
@@ -83,7 +83,7 @@ it('hands off to a simulated Cozystack operator with real CRDs, and is done only
   ];
   await make(release('of-a-tenant'));
   await ready(networking);
-  expect((await readPlatform(rack, client))[1]?.says).toMatch(/^waits for cozy-system\/cilium: /);
+  expect((await readPlatform(rack, client))[1]?.says).toMatch(/^waiting for cozy-system\/cilium: /);
   await ready(cilium);
   await waitsFor(/^2 of 3 ready; HelmRelease cozy-system\/kubeovn/);
   await ready(ovn);

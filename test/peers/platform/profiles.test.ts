@@ -72,11 +72,11 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
 
     const layers = platformLayers(rack);
     const held = layers.filter((one) => !layersWithoutVolumes(layers).includes(one)).map(({ id }) => id);
-    await expectOpen(rack, client, Object.fromEntries(held.map((id) => [id, /no volume was made for it yet$/])));
+    await expectOpen(rack, client, Object.fromEntries(held.map((id) => [id, /not Bound yet$/])));
     expect(held).toContain('seaweedfs');
     expect((await released()).filter((id) => held.includes(id))).toEqual([]);
     const again = await cluster.up(rack, client, true);
-    await again.waitsFor(/no volume was made for it yet$/);
+    await again.waitsFor(/not Bound yet$/);
     await cluster.giveVolume();
     expect(await faultsOf(again)).toEqual([]);
     expect(await released()).toContain('seaweedfs');
@@ -109,7 +109,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     const moved = rackOf({ profile: 'distro' }, git('distro'));
     await mirror.server.commit('distro', { 'lab/README.md': 'Nothing yet.' });
     const run = await cluster.up(moved);
-    await run.waitsFor(/lacks gateway-api of the platform/);
+    await run.waitsFor(/lacks the platform layer gateway-api/);
     await mirror.server.commit('distro', treeOf(moved));
     await cluster.fetchNow(git('distro'));
     expect(await faultsOf(run)).toEqual([]);
@@ -150,7 +150,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     await cluster.fetchNow(source);
     await expectOpen(broken, client, {
       'metrics-server': /^HelmRelease .*a wrong value/,
-      'vertical-pod-autoscaler': /^waits for metrics-server: .*a wrong value/,
+      'vertical-pod-autoscaler': /^waiting for metrics-server: .*a wrong value/,
     });
 
     // One machine fewer means fewer replicas, and StorageClass parameters are immutable.

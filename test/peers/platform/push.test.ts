@@ -64,7 +64,7 @@ function operator(
 }
 
 describe('rackwright platform push, to a real registry', () => {
-  it('pushes the platform and the operator\'s files, and nothing on a second run', async () => {
+  it("pushes the platform and the operator's files, and nothing on a second run", async () => {
     const long = `tenants/${'a'.repeat(60)}/${'b'.repeat(60)}/objects.yaml`;
     const { push, pushed, tags } = operator('racks/lab', {
       [long]: 'a',
@@ -88,9 +88,13 @@ describe('rackwright platform push, to a real registry', () => {
   });
 
   it.each([
-    ['that does not exist', {}, /no file in it/],
-    ['that contains cluster credentials', { 'lab.talosconfig': 'a' }, /holds keys/],
-    ['in which Flux would not find the platform', { 'kustomization.yaml': 'resources:\n- apps\n' }, /lacks a line/],
+    ['that does not exist', {}, /the directory is empty/],
+    ['that contains cluster credentials', { 'lab.talosconfig': 'a' }, /contains cluster credentials/],
+    [
+      'in which Flux would not find the platform',
+      { 'kustomization.yaml': 'resources:\n- apps\n' },
+      /does not list `- platform`/,
+    ],
   ])('rejects a folder %s', async (_, own, says) => {
     const { push, pushed } = operator('unfit', own);
     expect(await push('--from', 'fleet', '--prune')).toMatch(says);

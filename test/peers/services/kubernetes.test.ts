@@ -50,7 +50,7 @@ describe('a tenant cluster', () => {
     expect(find(large.own, 'MachineDeployment')).toHaveProperty('spec.template.spec.infrastructureRef.name', name);
   });
 
-  it('gets its CNI from the host cluster\'s Flux, through its own kubeconfig', async () => {
+  it("gets its CNI from the host cluster's Flux, through its own kubeconfig", async () => {
     const release = find((await orderedWith({})).own, 'HelmRelease');
     expect(release?.metadata.namespace).toBe('tenant-shop');
     expect(dig(release, 'spec', 'kubeConfig')).toEqual({ secretRef: { name: 'kubernetes-prod-kubeconfig' } });

@@ -15,7 +15,11 @@ describe('rackwright up with clock skew', () => {
       );
       expect(checks).toHaveLength(6);
       expect(checks.filter(([, status]) => status !== 'pass')).toEqual([
-        ['node-2', 'fail', expect.stringMatching(/^Its clock is 3(600\.\d|599\.9) s ahead of this computer's: etcd/)],
+        [
+          'node-2',
+          'fail',
+          expect.stringMatching(/^Its clock is 3(600\.\d|599\.9) s ahead of this computer's, .* etcd/),
+        ],
       ]);
       const proposed = run.events.find((event) => event.type === 'plan.proposed')?.plan.machines;
       expect(proposed?.find(({ name }) => name === 'node-2')).toMatchObject({ blockedBy: ['clock'] });
@@ -38,7 +42,7 @@ describe('rackwright up with clock skew', () => {
       expect(run.events).toContainEqual(
         expect.objectContaining({
           ...{ type: 'check.finished', check: 'clock', machine: 'cp-2', status: 'fail' },
-          says: expect.stringMatching(/^Its clock says that it was started 7\d{3}\.\d s from now/) as string,
+          says: expect.stringMatching(/^Its clock reports a boot time 7\d{3}\.\d s in the future/) as string,
         }),
       );
       expect(allWipes(site)).toBe(0);

@@ -40,7 +40,7 @@ describe('rackwright up under faults', () => {
       const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '3']);
       expectExit(run, 6);
       expect(faultsOf(run)).toMatchObject([
-        { code: 'core/step-timeout', title: expect.stringContaining('Find node-2') as string },
+        { code: 'core/step-timeout', title: expect.stringContaining('Discover node-2') as string },
       ]);
       expect(allWipes(site)).toBe(0);
     }));
@@ -53,7 +53,7 @@ describe('rackwright up under faults', () => {
         {
           code: 'installer/install-failed',
           remedy: expect.stringContaining('--retry install/node-2') as string,
-          state: expect.stringContaining('The end of its log:') as string,
+          state: expect.stringContaining('Last log lines:') as string,
         },
       ]);
       const applied = () => site.rack.statistics().machines.get('node-2')?.appliedConfigs;
@@ -77,7 +77,7 @@ describe('rackwright up under faults', () => {
 
       const again = await site.up(['--yes', '--confirm', 'demo', '--wait', '3', '--retry', 'install/node-2']);
       expectExit(again, 6);
-      expect(faultsOf(again)[0]?.title).toMatch(/node-2 has an old Talos on .*rackwright wipe node-2/);
+      expect(faultsOf(again)[0]?.title).toMatch(/node-2 has an existing Talos install on .*rackwright wipe node-2/);
       expect(again.events.at(-1)).toMatchObject({
         next: expect.stringMatching(
           /^rackwright up rack.yaml --yes --confirm demo --wait 3 -o json(?!.*--retry)/,
@@ -99,7 +99,7 @@ describe('rackwright up under faults', () => {
       expectExit(second, 3);
       expect(faultsOf(second)[0]).toMatchObject({
         code: 'installer/settings-changed',
-        title: expect.stringContaining('network.vip was') as string,
+        title: expect.stringContaining('network.vip changed from') as string,
       });
       expect(site.rack.statistics().bootstraps).toBe(0);
     }));
@@ -115,7 +115,7 @@ describe('rackwright up under faults', () => {
       async (site) => {
         const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '3']);
         expectExit(run, 6);
-        expect(faultsOf(run)[0]?.title).toMatch(/Find node-2.*same UUID.*; give node-2 a mac/s);
+        expect(faultsOf(run)[0]?.title).toMatch(/Discover node-2.*same UUID.*; give node-2 a mac/s);
         expect(allWipes(site)).toBe(0);
       },
     ));
@@ -130,7 +130,7 @@ describe('rackwright up under faults', () => {
         path: expect.stringMatching(/^machines\[\d\]\.disk$/) as string,
       });
       expect(fault?.places[0]?.line).toBeGreaterThan(20);
-      expect(fault?.title).toMatch(/fits 2 disks of node-1/);
+      expect(fault?.title).toMatch(/matches 2 disks of node-1/);
       expect(allWipes(site)).toBe(0);
     }));
 
@@ -141,7 +141,7 @@ describe('rackwright up under faults', () => {
       expect(faultsOf(run)).toMatchObject([
         {
           code: 'installer/interface-missing',
-          title: expect.stringMatching(/no network interface nosuch0.*\blo\b/) as string,
+          title: expect.stringMatching(/Network interface nosuch0 does not exist.*\blo\b/) as string,
         },
       ]);
     }));

@@ -8,8 +8,8 @@ it('a full disk stops an install with a clear fault, and the same command resume
     expectExit(stopped, 1, 'platform/file-failed');
     expect(faultsOf(stopped)[0]).toMatchObject({
       title: expect.stringMatching(/journal\.jsonl cannot be written: the disk is full$/) as string,
-      state: expect.stringContaining('what was done so far is in the journal') as string,
-      remedy: expect.stringMatching(/See that the disk has room.*run the same command again/) as string,
+      state: expect.stringContaining('Progress so far is recorded in the journal') as string,
+      remedy: expect.stringMatching(/Check free disk space.*run the command again/) as string,
     });
     expect(await site.journal()).toHaveLength(20);
 

@@ -32,7 +32,8 @@ describe('an installed machine in a boot loop', () => {
       });
     const netboots = async () =>
       (await site.journal()).filter(({ record }) => record.type === 'machine.netbooted').length;
-    const isFrozen = (event: StampedEvent) => event.type === 'machine.held' && event.reason.includes('boot its disk');
+    const isFrozen = (event: StampedEvent) =>
+      event.type === 'machine.held' && event.reason.includes('not booting from disk');
     try {
       // The firmware network-boots Talos once more, because the install was not confirmed yet.
       expectExit(await site.up(), 0);
@@ -56,14 +57,14 @@ describe('an installed machine in a boot loop', () => {
       expect(second.events.find(isFrozen)).toMatchObject({
         mac,
         reason: expect.stringMatching(
-          /^node-1 is installed and has asked .* 3 times .* rackwright node release/,
+          /^node-1 is installed but requested a network boot 3 times .* rackwright node release/,
         ) as string,
       });
       expect((await site.journal()).map(({ record }) => record.type)).toContain('machine.frozen');
 
       const held = await serveUntil(asksOfIt);
       expect(held.events.find(asksOfIt)).toMatchObject({
-        decision: expect.stringContaining('is installed and has') as string,
+        decision: expect.stringContaining('is installed but') as string,
       });
 
       const release = await site.run(['node', 'release', 'rack.yaml', looping, '--reason', 'boot order fixed'], {

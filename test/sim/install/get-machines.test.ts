@@ -116,7 +116,7 @@ describe('get machines and describe machine', () => {
   it('names an unknown machine and exits with 4', async () => {
     const { exitCode, out, err } = await run('describe', 'machine', 'nobody', '--cached');
     expect([exitCode, out]).toEqual([4, '']);
-    expect(err).toMatch(/No machine is known as nobody/);
+    expect(err).toMatch(/No known machine matches nobody/);
   });
 
   it('reports hosts that answer without identifying themselves, and unreachable hosts', async () => {
@@ -126,7 +126,7 @@ describe('get machines and describe machine', () => {
   });
 
   it.each([
-    [['--scan', 'rack'], 4, /no IPv4 subnet/],
+    [['--scan', 'rack'], 4, /not a valid IPv4 subnet/],
     [['--scan', '8.8.8.0/30'], 3, /public.*--confirm-scan 8\.8\.8\.0\/30/s],
     [['--scan', '10.0.0.0/8', '--confirm-scan', '10.0.0.0/8'], 4, /too many/],
     [['--address', 'rack'], 4, /IPv4 address/],

@@ -17,7 +17,7 @@ it('finds machines that are already in maintenance mode by --address, for an ins
     const plan = (...flags: string[]) => site.run(['plan', 'install', 'rack.yaml', '--wait', '1', ...flags]);
     const unseen = await plan();
     expectExit(unseen, 6, 'core/step-timeout');
-    expect(faultsOf(unseen)[0]?.title).toMatch(/name its address with --address/);
+    expect(faultsOf(unseen)[0]?.title).toMatch(/pass its address with --address/);
     expectExit(await plan('--address', cp, '--address', node), 2);
 
     await site.changeFile((text) => resizeRackFile(text, first));

@@ -90,7 +90,7 @@ describe('a plan file', () => {
       await site.changeFile((text) => text.replace('version: v1.13.9', 'version: v1.14.0'));
       const dry = await site.up(['--dry-run']);
       expectExit(dry, 3, 'installer/checks-failed');
-      expect(faultOf(dry)?.title).toContain('talos-version: It booted Talos v1.13.9; v1.14.0 is to be installed.');
+      expect(faultOf(dry)?.title).toContain('talos-version: It booted Talos v1.13.9; v1.14.0 will be installed.');
       const final = await site.up(['--dry-run', '--override', 'install-disk=because']);
       expectExit(final, 4, 'installer/override-refused');
       const some = await site.up(['--dry-run', '--override', 'talos-version@cp-1=a try in the lab']);

@@ -90,7 +90,7 @@ describe('rackwright up with a platform and without a repository', () => {
       expect(done).toEqual(expect.arrayContaining(['nodes-ready', 'platform/metallb-config']));
 
       const status = await site.run(['platform', 'status'], { isPlain: true });
-      expect(status.out).toMatch(/^LAYER +STATE +SAYS\n/);
+      expect(status.out).toMatch(/^LAYER +STATE +MESSAGE\n/);
       expect(status.out).toContain('linstor-config');
       expectExit(status, 0);
 
@@ -105,7 +105,7 @@ describe('rackwright up with a platform and without a repository', () => {
       expectExit(diff, 2);
       await site.changeFile((text) => `${text}storage: { replicas: 1 }\n`);
       const fewer = await site.run(['platform', 'status'], { isPlain: true });
-      expect(fewer.out).toContain('StorageClass replicated was made for other machines');
+      expect(fewer.out).toContain('StorageClass replicated was created for a different set of machines');
       expectExit(await site.up(), 0);
       expectExit(await site.run(['platform', 'status'], { isPlain: true }), 0);
 

@@ -41,7 +41,7 @@ describe('rackwright up with a schematic and patches', () => {
         type: 'run.finished',
         fault: {
           code: 'installer/settings-changed',
-          title: expect.stringContaining('machines.cp-1.patches.all was 1 with digest') as string,
+          title: expect.stringContaining('machines.cp-1.patches.all changed from 1 with digest') as string,
         },
       });
 

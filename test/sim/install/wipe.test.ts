@@ -25,13 +25,13 @@ it('wipe clears a half-finished install, and the next up succeeds', () =>
         onEvent: (event) => {
           if (event.type !== 'step.waiting' || event.step !== 'wipe/cp-1') return;
           reasons.push(event.reason);
-          if (!event.reason.includes('switch cp-1 off and on')) return;
+          if (!event.reason.includes('power-cycle cp-1')) return;
           const machine = site.rack.machine('cp-1');
           void machine.powerOff().then(() => machine.powerOn());
         },
       });
       expectExit(wiped, 0);
-      expect(reasons).toContainEqual(expect.stringContaining('takes itself for installed until it starts anew'));
+      expect(reasons).toContainEqual(expect.stringContaining('considers itself installed until it reboots'));
 
       expectExit(await site.up(['--yes']), 0);
       expect(wipesOf(site, 'cp-1')).toBe(2);

@@ -30,7 +30,7 @@ async function list(site: Site, apiVersion: string, kind: string) {
 }
 
 async function expectWhole(site: Site, members = names): Promise<void> {
-  expect((await site.run(['recover'])).events.at(-1)).toMatchObject({ outcome: 'nothing is to be recovered' });
+  expect((await site.run(['recover'])).events.at(-1)).toMatchObject({ outcome: 'nothing to recover' });
   expect(membersAt(site)).toEqual(members);
   expect((await list(site, 'v1', 'Node')).filter(isCordoned)).toEqual([]);
   expect(site.rack.statistics().departures.flatMap(({ othersDown }) => othersDown)).toEqual([]);
@@ -145,7 +145,8 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       const found = await followRunbook(site, 'config-lost', {
         types: ['cp-2'],
         onEvent(event) {
-          if (event.type === 'step.waiting' && event.reason.includes('off and on')) cycled ??= cycle(site, 'cp-2');
+          if (event.type === 'step.waiting' && event.reason.includes('power-cycle cp-2'))
+            cycled ??= cycle(site, 'cp-2');
         },
       });
       await cycled;
@@ -186,7 +187,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       expect((await site.journal()).map(({ record }) => record)).toContainEqual(
         expect.objectContaining({ type: 'machine.removed', machine: 'cp-2' }),
       );
-      expect((await site.run(['status'], { isPlain: true })).out).toContain('A restore of etcd is not finished');
+      expect((await site.run(['status'], { isPlain: true })).out).toContain('An etcd restore is unfinished');
       const goOn = ['recover', '--yes', '--override', 'volumes-compared=its data are saved'];
       const { text } = await site.file('rack.yaml');
       const moved = parseDocument(text);

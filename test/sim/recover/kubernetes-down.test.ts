@@ -54,7 +54,7 @@ describe('while etcd is up and the Kubernetes API is down', () => {
       expectExit(run, 0);
       expect(members(site)).toEqual(['cp-1', 'cp-2']);
       expect(run.events.at(-1)).toMatchObject({
-        outcome: expect.stringMatching(/Kubernetes does not answer, and still lists cp-3/) as string,
+        outcome: expect.stringMatching(/Kubernetes API is unreachable, so Node cp-3 still exists/) as string,
         next: expect.stringMatching(/^rackwright reset cp-3/) as string,
       });
       await site.rack.setKubernetes('up');

@@ -28,7 +28,7 @@ describe('rackwright recover', () => {
 
       const out = await site.run(['recover', ...yes]);
       expectExit(out, 0);
-      expect(out.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: 'is a backup of etcd' }));
+      expect(out.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: 'etcd backup' }));
       expect(membersAt(site)).toEqual(['cp-1', 'cp-3']);
 
       const missing = await site.run(['recover', ...yes]);
@@ -37,7 +37,7 @@ describe('rackwright recover', () => {
 
       site.rack.machine('cp-2').powerOn();
       await site.clock.sleep(minutes(4));
-      expect((await site.run(['status'], { isPlain: true })).out).toContain('runs from its old disk');
+      expect((await site.run(['status'], { isPlain: true })).out).toContain('is running from its old disk');
       const reader = { types: ['cp-2'] };
       expect(await followRunbook(site, 'removed-machine-returned', reader)).toContain('removed-returned');
       await site.clock.sleep(minutes(1));

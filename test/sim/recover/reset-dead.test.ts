@@ -42,7 +42,7 @@ describe('rackwright reset --dead', () => {
       const alive = await dead(site, undefined, '--yes', '--confirm', 'cp-2');
       expect([alive.exitCode, faultsOf(alive)[0]]).toEqual([
         3,
-        expect.stringMatching(/^installer\/not-silent: cp-2 is not dead: its Talos answers/),
+        expect.stringMatching(/^installer\/not-silent: cp-2 is not dead: Talos responds/),
       ]);
       const cp = site.rack.machine('cp-2');
       await cp.powerOff();

@@ -64,7 +64,7 @@ const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
     what: 'a machine never comes back, the local clock jumps by a year, and the command is killed',
     ...{ faults: only('cp-3', 'upgrade-hangs'), leap: { after: 5, hours: 8760 }, kills: [9] },
   },
-  { what: 'the installer\'s stream is half-open', faults: only('cp-1', 'upgrade-unheard') },
+  { what: "the installer's stream is half-open", faults: only('cp-1', 'upgrade-unheard') },
 ];
 
 /**

@@ -72,7 +72,7 @@ describe('rackwright upgrade', () => {
         expectExit(back, 0);
         expect(back.events.at(-1)).toMatchObject({
           outcome: expect.stringMatching(
-            /runs Talos v1\.13\.8.*next boot takes Talos-v1\.13\.8\.efi.*still wants v1\.13\.9/,
+            /runs Talos v1\.13\.8.*default boot entry is Talos-v1\.13\.8\.efi.*still specifies v1\.13\.9/,
           ) as string,
         });
         expect(boot().next).toBe('Talos-v1.13.8.efi');

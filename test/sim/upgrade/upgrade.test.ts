@@ -146,7 +146,7 @@ describe('rackwright upgrade', () => {
       });
       const run = await site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
         onEvent: (event, interrupt) => {
-          if (event.type === 'step.waiting' && /disruption budget/.test(event.reason)) interrupt();
+          if (event.type === 'step.waiting' && /PodDisruptionBudget/.test(event.reason)) interrupt();
         },
       });
       expectExit(run, 130);

@@ -6,7 +6,7 @@ import { visitSite } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 0 };
 
-it('the agent takes backups, yields to an operator\'s command, resumes, and reports a dead machine', () =>
+it("the agent takes backups, yields to an operator's command, resumes, and reports a dead machine", () =>
   visitSite(
     228,
     {

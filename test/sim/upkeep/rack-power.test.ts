@@ -29,7 +29,7 @@ it('backs up a rack, powers control planes off last and on first, and powers on 
 
       const off = await site.run(['rack', 'off', '--yes']);
       expectExit(off, 0);
-      expect(off.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: 'is a backup of etcd' }));
+      expect(off.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: 'etcd backup' }));
       const order = doneOf(off, 'switch-off').map((name) => name.replace(/-\d/, ''));
       expect(order).toEqual(['node', 'node', 'cp', 'cp', 'cp']);
       expect(names.filter((name) => site.rack.machine(name).isOn)).toEqual([]);
